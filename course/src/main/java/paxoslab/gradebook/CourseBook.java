@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,16 +14,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.Student;
-import paxoslab.course.people.CoursePeople;
-import paxoslab.course.people.Worksheet;
-import paxoslab.course.people.Worksheet.Platform;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
-import paxoslab.course.versions.UploadPlanner.Upload;
 import paxoslab.gradebook.CourseTotal.Lab;
 import paxoslab.gradebook.CourseTotal.Row;
 import paxoslab.intake.Intake;
@@ -36,23 +30,15 @@ import paxoslab.intake.Intake;
  * <ul>
  *   <li>{@code grades.csv}, with a row per student, a column per lab, and the total;
  *   <li>{@code html/index.html}, the same table for the staff, with links;
- *   <li>{@code html/students/NAME}, a folder with a student's total and their page for each lab;
- *   <li>a filled-in worksheet for each Moodle or Canvas assignment that gets the sum of several or
- *       all labs.
+ *   <li>{@code html/students/NAME}, a folder with a student's total and their page for each lab.
  * </ul>
  *
  * @param results the course's folder, with each lab's results in {@code labs/NAME}
  * @param assignment the course's name in page titles
- * @param uploads the assignments in Moodle or Canvas, each with the labs whose points it gets
  * @param labBooks the exported labs, by name
  */
 public record CourseBook(
-    ResultFolder results,
-    String assignment,
-    CourseTotal total,
-    List<Upload> uploads,
-    CoursePeople people,
-    Map<String, Gradebook> labBooks) {
+    ResultFolder results, String assignment, CourseTotal total, Map<String, Gradebook> labBooks) {
   private static final String HTML_FOLDER = "html";
   private static final String NOT_SUBMITTED = "nothing handed in";
 
@@ -71,31 +57,7 @@ public record CourseBook(
       }
     }
     written.add(files.writeFolder(HTML_FOLDER, pages).resolve("index.html"));
-    for (Upload upload : uploads) {
-      // The worksheet for a single lab is filled in by that lab's Gradebook.
-      if (upload.labs().size() != 1) {
-        CourseTotal sum = total.restrictedTo(upload);
-        written.addAll(
-            new CourseBook(results, assignment, sum, uploads, people, labBooks)
-                .writeUpload(files, upload));
-      }
-    }
     return written;
-  }
-
-  /**
-   * Deletes filled worksheets that no longer belong to an assignment, so that nobody uploads them.
-   *
-   * @param folder the results folder of the course or of one of its labs
-   */
-  public static void removeStaleUploads(
-      ResultFolder course, ResultFolder folder, List<Upload> uploads) throws IOException {
-    List<Path> files =
-        uploads.stream().map(upload -> course.root().resolve(upload.file() + ".csv")).toList();
-    for (Platform platform :
-        uploads.stream().map(upload -> upload.sheet().platform()).distinct().toList()) {
-      new ExportFiles(folder).removeUploads(ExportFormat.forPlatform(platform), files::contains);
-    }
   }
 
   private static byte[] utf8(String text) {
@@ -205,13 +167,10 @@ public record CourseBook(
 
   /** True if the grade includes results which students may not see yet. */
   private boolean isPartlyHidden(Row row, Lab lab) {
-    return hasGrade(row, lab, (book, grade) -> !book.isFullyVisible(grade));
-  }
 
-  private boolean hasGrade(Row row, Lab lab, BiPredicate<Gradebook, Grade> condition) {
     Grade grade = row.gradeIn(lab);
     Gradebook book = labBooks.get(lab.name());
-    return grade != null && book != null && condition.test(book, grade);
+    return grade != null && book != null && !book.isFullyVisible(grade);
   }
 
   private Path labHtmlFolder(Lab lab) {
@@ -258,76 +217,5 @@ public record CourseBook(
     }
     cells.add(total.totalText(row));
     return cells;
-  }
-
-  /**
-   * Fills the final totals into an assignment's worksheet. For Moodle, also zips the students'
-   * pages as feedback. Returns the written files.
-   */
-  private List<Path> writeUpload(ExportFiles files, Upload upload) throws IOException {
-    Worksheet sheet = upload.sheet();
-    Map<String, FilledWorksheet.Entry> entries = new HashMap<>();
-    Map<Student, Row> graded = new LinkedHashMap<>();
-    Map<Integer, Row> rowsByPerson = new HashMap<>();
-    total.rows().forEach(row -> rowsByPerson.put(row.student().person(), row));
-    for (Student student : sheet.people()) {
-      Row row = rowsByPerson.get(people.findPerson(student));
-      if (row != null && !row.isEmpty() && row.isFinal()) {
-        graded.put(student, row);
-        if (sheet.isChecked()
-            && total.labs().stream()
-                .anyMatch(lab -> hasGrade(row, lab, Gradebook::awaitsPublication))) {
-          continue;
-        }
-        entries.put(
-            student.id(),
-            new FilledWorksheet.Entry(total.total(row), total.maxPoints(), worksheetComment(row)));
-      }
-    }
-    List<Path> written =
-        new ArrayList<>(
-            files.writeTable(upload.file() + ".csv", new FilledWorksheet(sheet, entries).bytes()));
-    // Canvas accepts feedback files only for a submission, and a total has none.
-    if (sheet.isFromMoodle()) {
-      MoodleGroups groups = MoodleGroups.of(sheet, people);
-      FeedbackZip feedback =
-          groups.addressesGroups() ? groupFeedback(groups) : personalFeedback(graded);
-      feedback.write(files, upload.file() + "-feedback.zip").ifPresent(written::add);
-    }
-    return written;
-  }
-
-  private FeedbackZip personalFeedback(Map<Student, Row> graded) throws IOException {
-    FeedbackZip feedback = new FeedbackZip();
-    for (Map.Entry<Student, Row> entry : graded.entrySet()) {
-      Student student = entry.getKey();
-      studentPages(entry.getValue())
-          .forEach((file, page) -> feedback.addForMoodle(student.name(), student.id(), file, page));
-    }
-    return feedback;
-  }
-
-  /** A group gets the page of each lab that it did together. A total is personal. */
-  private FeedbackZip groupFeedback(MoodleGroups groups) throws IOException {
-    FeedbackZip feedback = new FeedbackZip();
-    for (Lab lab : total.labs()) {
-      Gradebook book = labBooks.get(lab.name());
-      if (book != null) {
-        feedback.addForMoodleGroups(
-            groups, gradesIn(lab), book.studentPage(), lab.name() + ".html");
-      }
-    }
-    return feedback;
-  }
-
-  /** The feedback beside a total, such as {@code A: 17.5 of 20; B: nothing handed in}. */
-  private String worksheetComment(Row row) {
-    List<String> parts = new ArrayList<>();
-    for (Lab lab : total.labs()) {
-      boolean isSubmitted = row.gradeIn(lab) != null;
-      String summary = isSubmitted ? weightedPointsText(row, lab) : labStatus(row, lab);
-      parts.add(lab.name() + ": " + summary);
-    }
-    return String.join("; ", parts);
   }
 }

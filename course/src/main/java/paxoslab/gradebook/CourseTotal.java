@@ -3,7 +3,6 @@ package paxoslab.gradebook;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.CsvTable;
 import paxoslab.course.Student;
 import paxoslab.course.scores.Grade;
-import paxoslab.course.versions.UploadPlanner.Upload;
 
 /**
  * The grade table of a course with several labs: a row per student, with a weighted total.
@@ -59,21 +57,6 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
     public boolean isEmpty() {
       return grades.isEmpty();
     }
-  }
-
-  /** This table with only the labs whose sum an assignment gets. */
-  public CourseTotal restrictedTo(Upload upload) {
-    if (upload.isTotal()) {
-      return this;
-    }
-    List<Row> restricted = new ArrayList<>();
-    for (Row row : rows) {
-      Map<String, Grade> grades = new HashMap<>(row.grades);
-      grades.keySet().retainAll(upload.labs());
-      restricted.add(new Row(row.student, grades));
-    }
-    return new CourseTotal(
-        labs.stream().filter(lab -> upload.labs().contains(lab.name)).toList(), restricted);
   }
 
   /** A student's weighted points for a lab; 0 without a submission. */

@@ -6,10 +6,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.os.HeldFiles;
-import paxoslab.util.files.Folders;
 import paxoslab.util.files.WholeFile;
 import paxoslab.util.files.WrittenFiles;
 
@@ -57,21 +55,16 @@ record ExportFiles(ResultFolder results) {
     return List.of(HeldFiles.move(table, results.root().resolve(newName)));
   }
 
-  /**
-   * Deletes the tables that were exported for a learning platform but are no longer used, and their
-   * feedback zips.
-   */
-  void removeUploads(ExportFormat platform, Predicate<Path> isStillUsed) throws IOException {
-    for (Path table : Folders.files(results.root(), 1)) {
-      String name = String.valueOf(table.getFileName());
-      if (name.startsWith(platform.toString())
-          && name.endsWith(".csv")
-          && !isStillUsed.test(table)) {
-        renameIfEdited(name);
-        manifest(name).keepOnly(List.of());
-        manifest(name.replace(".csv", "-feedback.zip")).keepOnly(List.of());
-      }
-    }
+  /** Deletes a table, and returns the new path of an edited one, which is kept. */
+  List<Path> removeTable(String name) throws IOException {
+    List<Path> kept = renameIfEdited(name);
+    removeFile(name);
+    return kept;
+  }
+
+  /** False if a file was never exported, or the grader has removed it. */
+  boolean isRecorded(String name) {
+    return manifest(name).hasManifest();
   }
 
   /** Deletes an exported file. One that was edited, or has no manifest, is set aside instead. */

@@ -37,8 +37,8 @@ public final class FeedbackZip {
   FeedbackZip() {}
 
   /** Adds a page for a participant or a group. Moodle reads only the id. */
-  void addForMoodle(String name, String id, String file, byte[] page) {
-    pages.put(moodlePrefix(name, id) + file, page);
+  void addForMoodle(String name, String id, byte[] page) {
+    pages.put(moodlePrefix(name, id) + "feedback.html", page);
   }
 
   private static String moodlePrefix(String name, String id) {
@@ -50,8 +50,7 @@ public final class FeedbackZip {
     return ExportFiles.safeFileName(name).replaceFirst("^[.~ ]+", "");
   }
 
-  void addForMoodleGroups(
-      MoodleGroups groups, List<Grade> grades, StudentPage renderer, String file)
+  void addForMoodleGroups(MoodleGroups groups, List<Grade> grades, StudentPage renderer)
       throws IOException {
     for (MoodleGroups.Group group : groups.groups()) {
       List<Grade> members =
@@ -59,8 +58,7 @@ public final class FeedbackZip {
               .filter(grade -> group.members().contains(grade.student().person()))
               .toList();
       if (members.size() == group.members().size() && canShareAPage(members)) {
-        addForMoodle(
-            group.name(), group.id(), file, renderer.renderForGroup(members).getBytes(UTF_8));
+        addForMoodle(group.name(), group.id(), renderer.renderForGroup(members).getBytes(UTF_8));
       }
     }
   }

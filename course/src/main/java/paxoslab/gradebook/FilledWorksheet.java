@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import paxoslab.course.CsvTable;
 import paxoslab.course.RosterTable.Row;
@@ -38,6 +39,16 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
     return new FilledWorksheet(sheet, entries);
   }
 
+  boolean hasGrades() {
+    return sheet.table().rows().stream().anyMatch(row -> entryOf(row).isPresent());
+  }
+
+  private Optional<Entry> entryOf(Row row) {
+    boolean isExcused =
+        sheet.isChecked() && sheet.isExcuse(row.cells().get(sheet.gradeColumn()).strip());
+    return isExcused ? Optional.empty() : Optional.ofNullable(entries.get(sheet.id(row)));
+  }
+
   /** The filled-in worksheet as a CSV file. */
   byte[] bytes() {
     List<Integer> columns = sheet.uploadColumns();
@@ -45,10 +56,8 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
     CsvTable table = new CsvTable().row(columns.stream().map(sheet.table().header()::get).toList());
     for (Row row : sheet.table().rows()) {
       List<String> cells = new ArrayList<>(row.cells());
-      Entry entry = entries.get(sheet.id(row));
-      boolean isExcused =
-          sheet.isChecked() && sheet.isExcuse(cells.get(sheet.gradeColumn()).strip());
-      if (entry != null && !isExcused) {
+      Entry entry = entryOf(row).orElse(null);
+      if (entry != null) {
         cells.set(sheet.gradeColumn(), sheet.cellFor(entry.score(), entry.maxPoints()));
         if (commentColumn >= 0) {
           cells.set(commentColumn, MoodleComment.merge(cells.get(commentColumn), entry.comment()));

@@ -93,13 +93,26 @@ public record Gradebook(
     return written;
   }
 
+  /** True for an upload that a folder lacks although the staff didn't delete it. */
+  public static boolean isWithheld(ResultFolder results, ExportFormat format) {
+    return (format == ExportFormat.CANVAS || format == ExportFormat.MOODLE)
+        && !new ExportFiles(results).isRecorded(format.target());
+  }
+
+  /** Deletes a platform's table and feedback, so that nobody uploads them. */
+  public static void removeUpload(ResultFolder results, ExportFormat platform) throws IOException {
+    new ExportFiles(results).removeTable(platform.target());
+    new ExportFiles(results).removeFile(platform + "-feedback.zip");
+  }
+
   /**
    * Exports the grades.
    *
    * @param grades one per student, with those who share a submission adjacent
    * @param deducted the people who get no row for Canvas, which has their grade less its own late
    *     penalty
-   * @return the paths written in the results folder: a file or folder for each format
+   * @return the paths written in the results folder: a file or folder for each format, except for
+   *     an upload without rows
    * @throws IOException if a file can't be written; the old one is then unchanged
    */
   public List<Path> write(Set<ExportFormat> formats, List<Grade> grades, Set<Integer> deducted)
@@ -132,13 +145,18 @@ public record Gradebook(
             grade.isFinal()
                 && !(isChecked && awaitsPublication(grade))
                 && !deducted.contains(grade.student().person());
-    byte[] table = uploadTable(platform, grades, hasRow);
-    List<Path> written = new ArrayList<>(files().writeTable(format.target(), table));
+    // A row without a score would remove a grade in Canvas, and replace a comment in Moodle.
+    Optional<byte[]> table = uploadTable(platform, grades.stream().filter(hasRow).toList());
+    List<Path> written =
+        new ArrayList<>(
+            table.isPresent()
+                ? files().writeTable(format.target(), table.get())
+                : files().removeTable(format.target()));
     FeedbackZip feedback = new FeedbackZip();
     if (platform == Platform.CANVAS) {
       feedback.addForCanvas(grades, isSharedOnCanvas, studentPage());
     } else if (moodleGroups.addressesGroups()) {
-      feedback.addForMoodleGroups(moodleGroups, grades, studentPage(), "feedback.html");
+      feedback.addForMoodleGroups(moodleGroups, grades, studentPage());
     } else {
       addParticipantPages(feedback, grades);
     }
@@ -160,31 +178,36 @@ public record Gradebook(
       String name = namesById.get(id);
       if (name != null && !id.isEmpty() && grade.isFinal()) {
         byte[] page = studentPage().render(List.of(grade)).getBytes(StandardCharsets.UTF_8);
-        feedback.addForMoodle(name, id, "feedback.html", page);
+        feedback.addForMoodle(name, id, page);
       }
     }
   }
 
   /**
    * The platform's own worksheet filled in, or a new table in its format if there is no worksheet.
+   * Empty if it would have no student's row.
    */
-  private byte[] uploadTable(Platform platform, List<Grade> grades, Predicate<Grade> hasRow) {
-    // A row without a score would remove a grade in Canvas, and replace a comment in Moodle.
-    List<Grade> rows = grades.stream().filter(hasRow).toList();
+  private Optional<byte[]> uploadTable(Platform platform, List<Grade> rows) {
     for (Worksheet sheet : worksheets) {
       if (sheet.platform() == platform) {
         Function<Grade, String> comment =
             grade -> studentAudience().visibleGrade(grade, rubric).comment();
-        return FilledWorksheet.of(sheet, rows, comment).bytes();
+        return Optional.of(FilledWorksheet.of(sheet, rows, comment))
+            .filter(FilledWorksheet::hasGrades)
+            .map(FilledWorksheet::bytes);
       }
     }
+    if (rows.isEmpty()) {
+      return Optional.empty();
+    }
     GradesCsv csv = new GradesCsv(rubric);
-    return platform == Platform.MOODLE
-        ? csv.moodle(rows, studentAudience())
-        : csv.canvas(rows, grades.isEmpty() ? 0 : grades.get(0).result().points());
+    return Optional.of(
+        platform == Platform.MOODLE
+            ? csv.moodle(rows, studentAudience())
+            : csv.canvas(rows, rows.getFirst().result().points()));
   }
 
-  StudentPage studentPage() {
+  private StudentPage studentPage() {
     return new StudentPage(rubric, studentAudience(), results);
   }
 

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import paxoslab.course.CsvTable;
 import paxoslab.course.Student;
 import paxoslab.course.results.GradeResult;
@@ -67,9 +68,15 @@ record GradesCsv(CourseRubric rubric) {
 
   /** A table for importing into Canvas's gradebook. */
   byte[] canvas(List<Grade> grades, int maxPoints) {
+    String column =
+        grades.stream()
+            .flatMap(grade -> Stream.ofNullable(grade.result().graded()))
+            .filter(lab -> rubric.isAssignmentShared())
+            .map(GradedPart::part)
+            .findFirst()
+            .orElse(rubric.assignment());
     CsvTable table = new CsvTable();
-    table.row(
-        List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section", rubric.assignment()));
+    table.row(List.of("Student", "ID", "SIS User ID", "SIS Login ID", "Section", column));
     table.row(List.of("    Points Possible", "", "", "", "", String.valueOf(maxPoints)));
     for (Grade grade : grades) {
       Student student = grade.student();

@@ -34,10 +34,9 @@ public record MoodleGroups(boolean addressesGroups, List<Group> groups) {
   /** A name and number in a download, with the {@link Student#person} numbers behind it. */
   public record Group(String name, String id, Set<Integer> members) {}
 
-  /** Compares the newest worksheet of an assignment with its downloads. */
-  public static MoodleGroups of(Worksheet sheet, CoursePeople people) {
-    List<Group> folders =
-        numberedFolders(people.submissions().inMoodleAssignment(sheet.studentIds()), people);
+  /** Compares a lab's newest worksheet with its downloads. */
+  public static MoodleGroups of(String lab, Worksheet sheet, CoursePeople people) {
+    List<Group> folders = numberedFolders(people.submissions().inLab(lab), people);
     GroupIndex<RosterEntry> rows = new GroupIndex<>(sheet.peopleWithGroups(), RosterEntry::groups);
     boolean hasGroupFolder = false;
     List<Group> groups = new ArrayList<>();

@@ -93,6 +93,9 @@ public final class FolderMigration implements Closeable {
         if (FolderVersion.of(folder).version() < 1) {
           ExportsMigration.migrate(folder);
         }
+        if (folder.hasLabs()) {
+          AssignmentsMigration.removeUploadsOfSums(folder);
+        }
         linkLaterStages(folder);
         new FolderVersion(FolderVersion.CURRENT, List.copyOf(assumed)).save(folder);
       }
@@ -273,7 +276,8 @@ public final class FolderMigration implements Closeable {
       conversion.files.putAll(UploadsMigration.convert(top, folders));
     }
     // The staff may have deleted this file, or taken it from a backup of any age.
-    conversion.files.putAll(RecordsMigration.convertPeople(top));
+    conversion.files.putAll(
+        RecordsMigration.convertPeople(top, PeopleMigration.labsByKey(top, folders)));
     if (top.hasGraderFiles() || conversion.outdated.contains(top)) {
       conversion.files.putAll(PeopleMigration.convert(top, folders));
     }

@@ -13,6 +13,7 @@ import paxoslab.course.CourseZone;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.LabAssignments;
 import paxoslab.course.people.PersonName;
 import paxoslab.course.people.Roster;
 import paxoslab.course.people.RosterFile;
@@ -35,6 +36,15 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
     if (Files.isRegularFile(file)) {
       return Map.of();
     }
+    Map<String, ResultFolder> labs = labsByKey(results, folders);
+    CoursePeople people = build(results, labs, new SavedWorksheets(results).all());
+    LabAssignments uploaded = AssignmentsMigration.fromUploads(results, labs, people);
+    labs.keySet().forEach(lab -> people.assignments().addMissing(lab, uploaded));
+    return people.mentionCount() == 0 ? Map.of() : Map.of(file, people.toJson(/* facts= */ null));
+  }
+
+  /** Of a top folder and its labs' folders, those that hold results. */
+  static Map<String, ResultFolder> labsByKey(ResultFolder results, List<ResultFolder> folders) {
     Map<String, ResultFolder> labs = new LinkedHashMap<>();
     for (ResultFolder folder : folders) {
       if (!results.hasLabs()) {
@@ -43,8 +53,7 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
         labs.put(folder.root().getFileName().toString(), folder);
       }
     }
-    CoursePeople people = build(results, labs, new SavedWorksheets(results).all());
-    return people.mentionCount() == 0 ? Map.of() : Map.of(file, people.toJson(/* facts= */ null));
+    return labs;
   }
 
   /** The labs are by their keys, and the platforms' worksheets newest first. */

@@ -99,14 +99,31 @@ final class RecordsMigration {
     return content(file, part.toString());
   }
 
-  /** Converts versions 1 to 3 of the list of people, with the facts of each lab. */
-  static Map<Path, byte[]> convertPeople(ResultFolder top) throws IOException {
+  /** Converts versions 1 to 4 of the list of people; {@code labs} are the folders by their keys. */
+  static Map<Path, byte[]> convertPeople(ResultFolder top, Map<String, ResultFolder> labs)
+      throws IOException {
     Path file = top.root().resolve(".people.json");
     if (!(read(file) instanceof JsonObject saved)
-        || !List.of("1", "2", "3").contains(textIn(saved, "version"))) {
+        || !List.of("1", "2", "3", "4").contains(textIn(saved, "version"))) {
       return Map.of();
     }
-    saved.addProperty("version", 4);
+    // The table is written first, because the converted list no longer has its dates.
+    Map<Path, byte[]> files = new LinkedHashMap<>();
+    if (!textIn(saved, "version").equals("4")) {
+      convertFacts(top, saved)
+          .csv()
+          .ifPresent(csv -> files.put(top.root().resolve(WaitingDates.FILE), csv));
+    }
+    CoursePeople people = CoursePeople.of(saved);
+    saved.add(
+        "assignments", new Gson().toJsonTree(AssignmentsMigration.fromUploads(top, labs, people)));
+    saved.addProperty("version", 5);
+    files.putAll(content(file, saved.toString()));
+    return files;
+  }
+
+  /** Converts versions 1 to 3 of the list in place, and returns the dates that it loses. */
+  private static WaitingDates convertFacts(ResultFolder top, JsonObject saved) throws IOException {
     saved.asMap().putIfAbsent("listed", new JsonArray());
     boolean lacksMixedUp = saved.asMap().putIfAbsent("mixedUp", new JsonArray()) == null;
     CoursePeople people = CoursePeople.of(saved);
@@ -125,12 +142,7 @@ final class RecordsMigration {
       }
     }
     saved.remove("pending");
-
-    // The table is written first, because the converted list no longer has its dates.
-    Map<Path, byte[]> files = new LinkedHashMap<>();
-    waiting.csv().ifPresent(csv -> files.put(top.root().resolve(WaitingDates.FILE), csv));
-    files.putAll(content(file, saved.toString()));
-    return files;
+    return waiting;
   }
 
   /**

@@ -1,7 +1,6 @@
 package paxoslab.migration;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -44,16 +43,8 @@ final class UploadsMigration {
       files.put(
           top.root()
               .resolve(Path.of(sheet.table().file()).getFileName() + SavedWorksheets.UNCHECKED),
-          defaultColumn(sheet).getBytes(StandardCharsets.UTF_8));
+          new byte[0]);
     }
     return files;
-  }
-
-  /** A gradebook's only assignment was filled in whatever its name, if it had no grades. */
-  private static String defaultColumn(Worksheet sheet) {
-    List<String> columns = sheet.assignments();
-    return columns.size() == 1 && sheet.withGradeColumn(columns.get(0)).grades().isEmpty()
-        ? columns.get(0)
-        : "";
   }
 }

@@ -1,7 +1,6 @@
 package paxoslab.pipeline;
 
 import java.io.IOException;
-import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,17 +8,14 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.CourseException;
 import paxoslab.course.Submission;
-import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.rubric.CourseLabs;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.versions.AttemptDetector;
-import paxoslab.course.versions.CourseFacts;
 import paxoslab.course.versions.InspectedSubmission;
-import paxoslab.course.versions.UploadPlanner;
-import paxoslab.course.versions.UploadPlanner.Upload;
 import paxoslab.migration.FolderMigration;
 import paxoslab.store.Assignment;
 
@@ -101,45 +97,22 @@ public record Course(
   }
 
   /**
-   * Prepares a worksheet for saving. It throws now, before any grading, if the worksheet has no
-   * column for a single lab, or no maximum for a column that would be filled in.
+   * Throws now, before any grading, if a table has no column for a single lab, or no maximum for a
+   * column that would be filled in.
    */
-  Worksheet accept(Worksheet sheet, CourseFacts facts) {
-    Worksheet selected = hasTotal() ? sheet : withColumn(sheet);
-    if (hasTotal() && !sheet.isFromMoodle()) {
-      planner(facts).plan(List.of(sheet)).forEach(upload -> upload.sheet().requireMaximum());
-    } else {
-      selected.requireMaximum();
+  void requireFillable(Worksheet sheet) {
+    if (sheet.isFromMoodle()) {
+      sheet.requireMaximum();
+      return;
     }
-    return selected;
-  }
-
-  /** Selects the column of the only lab. A stage's isn't the one that is named after its lab. */
-  private Worksheet withColumn(Worksheet sheet) {
-    CourseLab lab = labs.get(0);
-    return sheet.forAssignment(
-        rubric.assignment(), lab.rubric().stages().isEmpty() ? lab.name() : null);
-  }
-
-  /**
-   * Matches each assignment in the saved Moodle and Canvas worksheets to the labs whose points it
-   * gets.
-   */
-  List<Upload> uploads(CourseFacts facts) throws IOException {
-    List<Worksheet> sheets = new SavedWorksheets(results).all();
-    if (!hasTotal()) {
-      Map<Worksheet.Platform, Worksheet> newest = new LinkedHashMap<>();
-      sheets.forEach(sheet -> newest.putIfAbsent(sheet.platform(), sheet));
-      return newest.values().stream()
-          .map(sheet -> new Upload(withColumn(sheet), List.of(CourseLab.SINGLE_LAB_KEY)))
-          .toList();
+    for (CourseLab lab : labs) {
+      Optional<Worksheet> column = sheet.withColumnNamed(lab.columnNames());
+      if (column.isEmpty() && !hasTotal()) {
+        throw new CourseException(
+            sheet.table().file() + ": " + LabWorksheets.describeMissingColumn(lab, sheet));
+      }
+      column.ifPresent(Worksheet::requireMaximum);
     }
-    return planner(facts).plan(sheets);
-  }
-
-  private UploadPlanner planner(CourseFacts facts) {
-    BigDecimal maxTotal = BigDecimal.valueOf(labs.stream().mapToInt(CourseLab::weight).sum());
-    return new UploadPlanner(facts, rubric.assignment(), rubrics(), maxTotal);
   }
 
   /**

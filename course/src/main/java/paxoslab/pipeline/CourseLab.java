@@ -2,6 +2,7 @@ package paxoslab.pipeline;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -65,6 +66,18 @@ public record CourseLab(
 
   public String title() {
     return (assignment.lab() == null ? "Part " : "Lab ") + name();
+  }
+
+  /** The names that the lab's column in Canvas may have. A stage's isn't named after its lab. */
+  List<String> columnNames() {
+    List<String> names = new ArrayList<>();
+    if (!rubric.isAssignmentShared()) {
+      names.add(rubric.assignment());
+    }
+    if (names.isEmpty() || !isGradedAlone() || rubric.stages().isEmpty()) {
+      names.addAll(assignment.lab() == null ? List.of(title(), name()) : List.of(name()));
+    }
+    return names;
   }
 
   /** True if the results folder is for this lab only, and not for a whole course. */

@@ -27,7 +27,6 @@ import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreHistory;
 import paxoslab.course.versions.LabOutcome;
-import paxoslab.course.versions.UploadPlanner.Upload;
 import paxoslab.course.versions.VersionVerdict;
 import paxoslab.gradebook.CourseBook;
 import paxoslab.gradebook.CourseTotal;
@@ -45,31 +44,24 @@ import paxoslab.gradebook.MoodleGroups;
  *     adds to this folder's; empty to use the remembered ones
  */
 public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path> stages) {
-  /**
-   * Exports one lab's grades, and logs how the scores have changed since the last export.
-   *
-   * @param uploads the course's assignments in Moodle or Canvas
-   */
+  /** Exports one lab's grades, and logs how the scores have changed since the last export. */
   LabGrades writeLab(
       Course course,
       CourseLab lab,
       LabOutcome outcome,
       FolderContents contents,
-      List<Upload> uploads)
+      LabWorksheets worksheets)
       throws IOException {
     ResultFolder folder = lab.results();
     lab.savedInputs().saveRoster(outcome.roster());
     new UngradedList(folder).write(outcome.decisions(VersionVerdict.UNGRADED));
-    if (course.hasTotal()) {
-      CourseBook.removeStaleUploads(course.results(), folder, uploads);
-    }
-
-    List<Worksheet> sheets =
-        uploads.stream()
-            .filter(upload -> upload.labs().equals(List.of(lab.key())))
-            .map(Upload::sheet)
-            .toList();
+    List<Worksheet> sheets = worksheets.sheets();
     Set<ExportFormat> allFormats = formatsToWrite(course, folder, sheets);
+    for (Worksheet other : worksheets.ofOtherLabs()) {
+      ExportFormat format = ExportFormat.forPlatform(other.platform());
+      allFormats.remove(format);
+      Gradebook.removeUpload(folder, format);
+    }
     CoursePeople people = contents.facts.people;
     // A lab has at most one worksheet for each platform. With both, the students get Moodle's ids.
     Optional<Worksheet> moodleSheet = sheets.stream().filter(Worksheet::isFromMoodle).findFirst();
@@ -113,7 +105,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
             lab.rubric().closingTime(roster.students()),
             sheets,
             moodleSheet
-                .map(sheet -> MoodleGroups.of(sheet, people))
+                .map(sheet -> MoodleGroups.of(lab.key(), sheet, people))
                 .orElseGet(
                     () -> MoodleGroups.withoutWorksheet(lab.key(), roster.students(), people)),
             student ->
@@ -131,7 +123,8 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
             lab.rubric().zone().toLocalTime(now),
             System.getProperty("user.name"));
     folder.earlier().closeRecent();
-    return new LabGrades(lab, outcome, grades, book, allFormats, files, scoreChanges, backups);
+    return new LabGrades(
+        lab, outcome, grades, book, worksheets, allFormats, files, scoreChanges, backups);
   }
 
   /** The requested formats, plus those exported earlier and those of the worksheets' platforms. */
@@ -142,6 +135,9 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
       // The lab is new. After that, deleting a format's files removes the format.
       allFormats.addAll(course.savedInputs().formats());
     }
+    course.savedInputs().formats().stream()
+        .filter(format -> Gradebook.isWithheld(folder, format))
+        .forEach(allFormats::add);
     allFormats.addAll(formats);
     sheets.forEach(sheet -> allFormats.add(ExportFormat.forPlatform(sheet.platform())));
     return allFormats;
@@ -170,8 +166,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
   }
 
   /** Adds up each student's labs. */
-  CourseBook buildCourseBook(
-      Course course, List<LabGrades> labs, FolderContents contents, List<Upload> uploads) {
+  CourseBook buildCourseBook(Course course, List<LabGrades> labs, FolderContents contents) {
     CoursePeople people = contents.facts.people;
     Map<Integer, Map<String, Grade>> byPerson = new LinkedHashMap<>();
     Map<Integer, List<Hold>> holds = new HashMap<>();
@@ -205,30 +200,7 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     return new CourseBook(
         course.results(),
         course.rubric().assignment(),
-        withPlatformHolds(new CourseTotal(columns, rows), uploads, contents),
-        uploads,
-        people,
+        new CourseTotal(columns, rows),
         labs.stream().collect(Collectors.toMap(lab -> lab.lab().name(), LabGrades::book)));
-  }
-
-  /**
-   * Holds the totals that a teacher has changed. No row of {@code changes.csv} is about a total, so
-   * none overrules that.
-   */
-  private static CourseTotal withPlatformHolds(
-      CourseTotal total, List<Upload> uploads, FolderContents contents) {
-    UploadGuard guard =
-        new UploadGuard(contents.writtenGrades, contents.facts.people, /* confirmed= */ Set.of());
-    List<CourseTotal.Row> rows = new ArrayList<>(total.rows());
-    for (Upload upload : uploads) {
-      if (upload.labs().size() != 1) {
-        Map<Integer, List<Hold>> holds = guard.check(upload.sheet(), total.restrictedTo(upload));
-        rows.replaceAll(row ->
-            new CourseTotal.Row(
-                row.student().withHolds(holds.getOrDefault(row.student().person(), List.of())),
-                row.grades()));
-      }
-    }
-    return new CourseTotal(total.labs(), rows);
   }
 }

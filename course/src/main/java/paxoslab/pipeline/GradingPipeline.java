@@ -35,7 +35,6 @@ import paxoslab.course.versions.LabOutcome;
 import paxoslab.course.versions.LabUndo;
 import paxoslab.course.versions.RecordingNotice;
 import paxoslab.course.versions.SubmissionId;
-import paxoslab.course.versions.UploadPlanner.Upload;
 import paxoslab.course.versions.VersionDecision;
 import paxoslab.course.versions.VersionVerdict;
 import paxoslab.gradebook.CourseBook;
@@ -158,9 +157,7 @@ public final class GradingPipeline implements Closeable {
       datesCheck.reportUnusedColumns(roster, listener);
 
       // The roster may be a platform's worksheet.
-      Worksheet.read(file)
-          .map(sheet -> course.accept(sheet, contents.facts))
-          .ifPresent(worksheets::add);
+      Worksheet.read(file).ifPresent(this::addWorksheet);
     }
     notices.addAll(
         new DeliveryRecorder(contents.facts, delivery, course.namedLab()).record(rosters));
@@ -168,6 +165,14 @@ public final class GradingPipeline implements Closeable {
       datesCheck.check(rosters);
     }
     delivery.submissions().forEach(submission -> delivered.put(submission.id(), submission));
+  }
+
+  private void addWorksheet(Worksheet sheet) {
+    course.requireFillable(sheet);
+    worksheets.add(sheet);
+    if (!sheet.isFromMoodle()) {
+      contents.facts.people.assignments().columns().clear();
+    }
   }
 
   /**
@@ -281,7 +286,11 @@ public final class GradingPipeline implements Closeable {
     outcomes.forEach(facts::recordResultNames);
     facts.save(course.results());
 
-    List<Upload> uploads = course.uploads(facts);
+    List<Worksheet> saved = new SavedWorksheets(course.results()).all();
+    Map<String, LabWorksheets> sheets = new HashMap<>();
+    for (CourseLab lab : course.labs()) {
+      sheets.put(lab.key(), LabWorksheets.select(lab, saved, facts.people.assignments()));
+    }
     List<LabGrades> labs = new ArrayList<>();
     Map<SubmissionId, InspectedSubmission> notGraded = new LinkedHashMap<>(delivered);
     for (CourseLab lab : activeLabs()) {
@@ -290,7 +299,9 @@ public final class GradingPipeline implements Closeable {
       contents.store(lab).makeCurrent(outcome.counting());
       contents.store(lab).writeEarned(lab.rubric());
       allowUndo(lab, outcome);
-      LabGrades grades = export.writeLab(course, lab, outcome, contents, uploads);
+      LabGrades grades =
+          export.writeLab(
+              course, lab, outcome, contents, Objects.requireNonNull(sheets.get(lab.key())));
       facts.recordVerdicts(outcome);
       listener.labWritten(grades, lab.isChosen() ? delivered.keySet() : Set.of());
       labs.add(grades);
@@ -298,11 +309,8 @@ public final class GradingPipeline implements Closeable {
     }
     listener.notGraded(List.copyOf(notGraded.values()));
     if (course.hasTotal()) {
-      CourseBook book = export.buildCourseBook(course, labs, contents, uploads);
-      CourseBook.removeStaleUploads(course.results(), course.results(), uploads);
-      List<Path> files = book.write();
-      contents.writtenGrades.addUploads(files).save();
-      listener.totalWritten(book, files);
+      CourseBook book = export.buildCourseBook(course, labs, contents);
+      listener.totalWritten(book, book.write(), labs);
     } else {
       new StageSums(course, export.stages()).write(facts.people, labs, listener);
     }

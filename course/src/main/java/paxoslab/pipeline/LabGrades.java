@@ -24,6 +24,7 @@ public record LabGrades(
     LabOutcome outcome,
     List<Grade> grades,
     Gradebook book,
+    LabWorksheets worksheets,
     Set<ExportFormat> formats,
     List<Path> files,
     List<ScoreChange> scoreChanges,

@@ -50,7 +50,7 @@ public interface PipelineListener {
   void notGraded(List<InspectedSubmission> submissions);
 
   /** The students' totals over all labs were exported. */
-  void totalWritten(CourseBook book, List<Path> files) throws IOException;
+  void totalWritten(CourseBook book, List<Path> files, List<LabGrades> labs) throws IOException;
 
   /** All files were written; {@code people} has any open questions about students' identities. */
   void finished(CoursePeople people, List<LabGrades> labs);

@@ -31,8 +31,8 @@ record UnrecordedParts(List<FolderContents> parts) {
   private record LabAndName(String lab, String submissionName) {}
 
   /**
-   * Adds the parts' students and submissions to the pipeline, and their worksheets if it has none
-   * yet. Returns the submissions that count for a grade in the parts.
+   * Adds the parts' students and submissions to the pipeline, with their worksheets. Returns the
+   * submissions that count for a grade in the parts.
    */
   List<InspectedSubmission> addTo(GradingPipeline pipeline, List<Path> rosters) throws IOException {
     Course course = pipeline.course;
@@ -55,11 +55,15 @@ record UnrecordedParts(List<FolderContents> parts) {
       } else {
         facts.addToNewFolder(part.facts);
       }
-      if (pipeline.worksheets.isEmpty() && new SavedWorksheets(course.results()).all().isEmpty()) {
-        new SavedWorksheets(part.topFolder)
-            .all()
-            .forEach(sheet -> pipeline.worksheets.add(0, sheet));
-      }
+      boolean hasGradebook =
+          Stream.concat(
+                  pipeline.worksheets.stream(),
+                  new SavedWorksheets(course.results()).all().stream())
+              .anyMatch(sheet -> !sheet.isFromMoodle());
+      new SavedWorksheets(part.topFolder)
+          .all().stream()
+              .filter(sheet -> sheet.isFromMoodle() || !hasGradebook)
+              .forEach(sheet -> pipeline.worksheets.add(0, sheet));
     }
     // Adding the submissions records them as one download, so restore their original grouping.
     List<SubmissionIndex.LabSubmission> indexBeforeMerge = facts.people.submissions().all();

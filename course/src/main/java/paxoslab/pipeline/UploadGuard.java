@@ -16,11 +16,10 @@ import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.WrittenGrades;
 import paxoslab.course.scores.Grade;
-import paxoslab.gradebook.CourseTotal;
 
 /**
- * Holds the grades and totals whose upload would replace a grade that it must not replace: a
- * teacher's, or on Canvas a partner's.
+ * Holds the grades whose upload would replace a grade that it must not replace: a teacher's, or on
+ * Canvas a partner's.
  *
  * @param confirmed the people who have a new or edited row in {@code changes.csv}
  */
@@ -66,27 +65,6 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
       checked.add(grade.withHolds(holds));
     }
     return new Checked(checked, deducted);
-  }
-
-  /** By person, the holds of the sums that a worksheet is to get. */
-  Map<Integer, List<Hold>> check(Worksheet sheet, CourseTotal sums) {
-    Map<Integer, Cell> cells = foreignCells(sheet);
-    Map<Integer, List<Hold>> holds = new HashMap<>();
-    for (CourseTotal.Row row : sums.rows()) {
-      int person = row.student().person();
-      Cell cell = cells.get(person);
-      if (cell != null && !row.isEmpty() && row.isFinal()) {
-        holds.put(
-            person,
-            holds(
-                sheet,
-                cell,
-                sheet.cellFor(sums.total(row), sums.maxPoints()),
-                person,
-                /* suffix= */ ""));
-      }
-    }
-    return holds;
   }
 
   private static String cellFor(Worksheet sheet, Grade grade) {

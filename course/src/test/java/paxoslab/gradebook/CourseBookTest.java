@@ -10,18 +10,13 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.course.Student;
 import paxoslab.course.UnicodeFileNames;
-import paxoslab.course.people.CoursePeople;
-import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
-import paxoslab.course.versions.UploadPlanner.Upload;
 import paxoslab.diagnose.Hints;
 
 class CourseBookTest {
@@ -33,34 +28,10 @@ class CourseBookTest {
     return new CourseTotal.Row(student, Map.of("A", grade));
   }
 
-  private void write(List<Worksheet> worksheets, CourseTotal.Row... rows) throws IOException {
+  private void write(CourseTotal.Row... rows) throws IOException {
     CourseTotal.Lab lab = new CourseTotal.Lab("A", "Part A", BigDecimal.TEN, null);
     CourseTotal total = new CourseTotal(List.of(lab), List.of(rows));
-    var unused =
-        new CourseBook(
-                new ResultFolder(folder),
-                "Course",
-                total,
-                worksheets.stream().map(sheet -> new Upload(sheet, List.of())).toList(),
-                new CoursePeople(),
-                Map.of())
-            .write();
-  }
-
-  @Test
-  void moodleFeedbackReachesAStudentWhoseNameEndsInADot() throws IOException {
-    Path sheet = folder.resolve("sheet.csv");
-    Files.writeString(
-        sheet,
-        "Identifier,Full name,Status,Grade,Maximum Grade,Grade can be changed,"
-            + "Last modified (submission),Last modified (grade)\n"
-            + "Participant 17,Sam Davis Jr.,Submitted,,10.00,Yes,\"2 May 2026, 11:59 PM\",-\n");
-    write(List.of(Worksheet.read(sheet).orElseThrow()), row("Sam Davis Jr.", "17"));
-
-    try (ZipFile feedback = new ZipFile(folder.resolve("moodle-feedback.zip").toFile())) {
-      assertThat(feedback.stream().map(ZipEntry::getName))
-          .containsExactly("Sam Davis Jr._17_assignfeedback_file_total.html");
-    }
+    var unused = new CourseBook(new ResultFolder(folder), "Course", total, Map.of()).write();
   }
 
   @Test
@@ -75,10 +46,7 @@ class CourseBookTest {
                 new CourseTotal.Lab("D", "Part D", BigDecimal.TEN, "28 February 2027")),
             List.of(ada));
 
-    var unused =
-        new CourseBook(
-                new ResultFolder(folder), "Course", total, List.of(), new CoursePeople(), Map.of())
-            .write();
+    var unused = new CourseBook(new ResultFolder(folder), "Course", total, Map.of()).write();
 
     assertThat(folder.resolve("html/students/Ada/total.html"))
         .content()
@@ -91,11 +59,7 @@ class CourseBookTest {
   @EnabledIf(value = UnicodeFileNames.CONDITION, disabledReason = "needs a UTF-8 locale")
   void namesThatCollideOnSomeFileSystemsGetSeparateFolders() throws IOException {
     write(
-        List.of(),
-        row("Ada Lee", "17"),
-        row("ada lee", "18"),
-        row("Zo\u00eb", "19"),
-        row("Zoe\u0308", "20"));
+        row("Ada Lee", "17"), row("ada lee", "18"), row("Zo\u00eb", "19"), row("Zoe\u0308", "20"));
 
     try (Stream<Path> folders = Files.list(folder.resolve("html/students"))) {
       assertThat(
@@ -108,7 +72,7 @@ class CourseBookTest {
 
   @Test
   void placeholdersInAStudentsNameAreNotExpanded() throws IOException {
-    write(List.of(), row("@STYLE@ %s", "17"));
+    write(row("@STYLE@ %s", "17"));
 
     assertThat(folder.resolve("html/students/@STYLE@ %s/total.html"))
         .content()

@@ -1,7 +1,6 @@
 package paxoslab.gradebook;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -11,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.PointChange;
@@ -154,7 +155,7 @@ class FilledWorksheetTest {
 
   @Test
   void canvasGetsOnlyTheColumnOfTheAssignment() throws IOException {
-    assertThat(filled(sheet(CANVAS).forAssignment("Paxos", null)))
+    assertThat(filled(sheet(CANVAS).withColumnNamed(List.of("Paxos")).orElseThrow()))
         .containsExactly(
             "Student,ID,SIS User ID,SIS Login ID,Section,Paxos (4711)",
             "\"\",,,,,Manual Posting",
@@ -166,31 +167,34 @@ class FilledWorksheetTest {
   void canvasTableWithMovedColumnsKeepsItsMaximum() throws IOException {
     String moved = "Paxos (4711),Section,ID,Student\n10,,,Points\u00a0Possible\n,B,17,Ada\n";
 
-    assertThat(filled(sheet(moved).forAssignment("Paxos", null))).endsWith("Ada,17,B,2.25");
+    assertThat(filled(sheet(moved).withColumnNamed(List.of("Paxos")).orElseThrow()))
+        .endsWith("Ada,17,B,2.25");
   }
 
   @Test
   void maximumMayHaveAThousandsSeparator() throws IOException {
     for (String maximum : List.of("\"2,000.00\"", "\"2.000,00\"", "\"2\u00a0000,00\"")) {
       Worksheet sheet = sheet(CANVAS.replace("10,20,", "10," + maximum + ","));
-      assertThat(filled(sheet.forAssignment("Paxos", null))).last().asString().endsWith(",450");
+      assertThat(filled(sheet.withColumnNamed(List.of("Paxos")).orElseThrow()))
+          .last()
+          .asString()
+          .endsWith(",450");
     }
   }
 
-  @Test
-  void onlyAssignmentIsFilledInOnlyIfItIsNamedAfterTheLab() throws IOException {
-    Worksheet sheet = sheet("Student,ID,Section,Lab 1: Counter (7)\nAda,17,B,\n");
-    assertThat(filled(sheet.forAssignment("Paxos", "counter"))).endsWith("Ada,17,B,4.5");
-    assertThatThrownBy(() -> sheet.forAssignment("Paxos", "raft"))
-        .hasMessageContaining("Counter (7)");
-  }
+  @ParameterizedTest
+  @CsvSource({
+    "Counter (7), counter, true",
+    "Counter (7), Counter (7), true",
+    "Lab 1: Counter (7), counter, false",
+    "Homework 1A (7), A, false",
+    "Lab 1.1 (7), Lab 11, false",
+    "'Counter (7),counter (8)', counter, false"
+  })
+  void columnMustBeTheOnlyOneWithExactlyTheName(String columns, String name, boolean isFound)
+      throws IOException {
+    Worksheet sheet = sheet("Student,ID,Section," + columns + "\nAda,17,B,\n");
 
-  @Test
-  void gradesOfAnotherAssignmentAreNotReplaced() throws IOException {
-    Worksheet sheet = sheet(CANVAS.replace("Paxos (4711)", "Raft (4711)"));
-
-    assertThatThrownBy(() -> sheet.forAssignment("Paxos", null))
-        .hasMessageContaining("no column is clearly that of \"Paxos\"")
-        .hasMessageEndingWith("in the rubric: Quiz (1), Raft (4711)");
+    assertThat(sheet.withColumnNamed(List.of(name)).isPresent()).isEqualTo(isFound);
   }
 }

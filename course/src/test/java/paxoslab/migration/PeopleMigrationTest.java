@@ -114,7 +114,7 @@ class PeopleMigrationTest {
     Path file = Files.writeString(root.resolve(CoursePeople.FILE), saved.toString());
     ResultFolder results = new ResultFolder(root);
 
-    Files.write(file, RecordsMigration.convertPeople(results).get(file));
+    Files.write(file, RecordsMigration.convertPeople(results, Map.of("", results)).get(file));
 
     assertThat(CoursePeople.load(results).mixedUp().holds("A").values())
         .map(Hold::detail)

@@ -32,10 +32,7 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
       surroundings.out().println("  not due yet: " + futureLabs);
     }
     sandboxes.forEach(sandbox -> surroundings.out().println("  " + sandbox));
-    // UploadReport lists the files for learning platforms.
-    written.stream()
-        .filter(path -> UploadAdvice.menuFor(path).isEmpty())
-        .forEach(path -> surroundings.out().println("  " + surroundings.named(path)));
+    written.forEach(path -> surroundings.out().println("  " + surroundings.named(path)));
   }
 
   private void printTable(List<CourseTotal.Row> rows) {

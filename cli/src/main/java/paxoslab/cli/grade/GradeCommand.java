@@ -70,8 +70,8 @@ import picocli.CommandLine.Parameters;
       "If LAB_SECRET_SEED is set, the tests also run with seeds derived from it. Only",
       "you can read the results. Formats: gradescope, classroom, autolab, junit,",
       "csv, excel, canvas, moodle, html. See docs/instructor/grading.md.",
-      "Exit status: 0 all grades are final, 1 some are open or missing, 2 the command",
-      "could not run, 130 it was interrupted."
+      "Exit status: 0 all grades are final, 1 some are open or missing, or a lab has",
+      "no upload, 2 the command could not run, 130 it was interrupted."
     })
 public final class GradeCommand extends LabCommand {
   @Parameters(

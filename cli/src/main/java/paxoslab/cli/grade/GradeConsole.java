@@ -15,14 +15,12 @@ import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.UserError;
 import paxoslab.course.grading.RoundListener;
 import paxoslab.course.people.CoursePeople;
-import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.ScoreComparison;
 import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.RecordingNotice;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.CourseBook;
-import paxoslab.gradebook.CourseTotal;
 import paxoslab.gradebook.Gradebook;
 import paxoslab.pipeline.Course;
 import paxoslab.pipeline.CourseLab;
@@ -55,9 +53,6 @@ final class GradeConsole implements PipelineListener {
 
   /** The last lab title printed, so that it isn't repeated. */
   private @Nullable String lastHeading;
-
-  /** The course's totals, once they are written. */
-  private List<CourseTotal.Row> totalRows = List.of();
 
   private int status = ExitStatus.PASSED;
 
@@ -176,21 +171,24 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
-  public void totalWritten(CourseBook book, List<Path> files) throws IOException {
+  public void totalWritten(CourseBook book, List<Path> files, List<LabGrades> labs)
+      throws IOException {
     new CourseReport(surroundings, book.total()).print(sandboxes, files);
     for (Path file : files) {
       if (file.toString().endsWith(Gradebook.EDITED_COPY_SUFFIX)) {
         note("your edits are kept in " + surroundings.named(file));
       }
     }
-    new UploadReport(surroundings, course.results(), book.total(), book.uploads())
-        .print(new SavedWorksheets(course.results()).all());
-    totalRows = book.total().rows();
+    new UploadReport(surroundings, labs)
+        .print(lab -> lab.lab().isChosen() || !lab.scoreChanges().isEmpty());
   }
 
   @Override
   public void finished(CoursePeople people, List<LabGrades> labs) {
-    if (new HoldReport(surroundings, course, people).print(labs, totalRows)) {
+    if (!isShard) {
+      new UploadReport(surroundings, labs).missingUploads().forEach(this::fail);
+    }
+    if (new HoldReport(surroundings, course, people).print(labs)) {
       status = ExitStatus.FAILED;
     }
     if (isShard) {

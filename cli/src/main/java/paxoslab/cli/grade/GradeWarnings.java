@@ -97,7 +97,7 @@ record GradeWarnings(Surroundings surroundings, LabGrades lab) {
   private void warnAboutAnonymous() {
     if (countAnonymous() > 0 && exportsTo(Platform.CANVAS)) {
       warn(
-          "canvas.csv has no grade for %d of %d students, whose names Canvas hides until their"
+          "the upload has no grade for %d of %d students, whose names Canvas hides until their"
               + " grades are posted. canvas-feedback.zip still reaches them: re-upload it, and"
               + " enter the scores in SpeedGrader",
           countAnonymous(), lab.grades().size());
@@ -118,7 +118,7 @@ record GradeWarnings(Surroundings surroundings, LabGrades lab) {
         && (exportsTo(Platform.CANVAS) || exportsTo(Platform.MOODLE))) {
       Instant closes = book.closes();
       warn(
-          "the uploads lack %d of %d grades and their totals, which include results that students can't see yet; to release them, add --publish%s",
+          "the uploads lack %d of %d grades, which include results that students can't see yet; to release them, add --publish%s",
           withheld,
           grades.size(),
           closes == null || book.now().isAfter(closes)

@@ -16,7 +16,6 @@ import paxoslab.course.Student;
 import paxoslab.course.download.HandedInFolder;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.gradebook.CourseTotal;
 import paxoslab.pipeline.Course;
 import paxoslab.pipeline.CourseLab;
 import paxoslab.pipeline.LabGrades;
@@ -26,7 +25,7 @@ import paxoslab.util.LineWrap;
 /** Lists the open grades of all labs, with the row or setting that resolves each. */
 record HoldReport(Surroundings surroundings, Course course, CoursePeople people) {
   /** Prints the report; returns true if any grade is open. */
-  boolean print(List<LabGrades> labs, List<CourseTotal.Row> totals) {
+  boolean print(List<LabGrades> labs) {
     List<String> sections = new ArrayList<>();
     for (LabGrades lab : labs) {
       List<Held> open = new ArrayList<>();
@@ -38,15 +37,7 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
           .forEach((reason, held) ->
               sections.add(section(lab.lab().title(), held, remedy(reason, lab.lab()))));
     }
-    List<Held> changedTotals =
-        totals.stream()
-            .flatMap(row -> Held.each(row.student(), row.student().holds()).stream())
-            .filter(held -> held.hold.reason() == Reason.CHANGED_ON_PLATFORM)
-            .toList();
-    if (!changedTotals.isEmpty()) {
-      String remedy = "To replace it, clear it there, and give a new export as --roster.";
-      sections.add(section("The total", changedTotals, remedy));
-    }
+
     if (!sections.isEmpty()) {
       surroundings.out().println();
       surroundings

@@ -23,8 +23,6 @@ final class RecordingReport {
 
   private static String heading(RecordingNotice.Kind kind) {
     return switch (kind) {
-      case WORKSHEET_IGNORED ->
-          "This worksheet is for another Moodle assignment; check it, and --lab:";
       case AUTHORS_CORRECTED -> "The roster corrects the authors of these submissions:";
       case AUTHORS_KEPT ->
           "These authors stay; to change them, give your own table alone with --lab:";

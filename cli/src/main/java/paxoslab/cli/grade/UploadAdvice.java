@@ -21,11 +21,9 @@ final class UploadAdvice {
    * The platform's menu item for uploading a file; empty if the file isn't meant for a platform.
    */
   static Optional<String> menuFor(Path file) {
-    // A file for several labs is named after the platform and the labs, as in moodle-B+D.csv.
-    String nameWithoutLabs =
-        file.getFileName().toString().replaceFirst("^moodle-.*\\+.*?(?=-feedback|\\.)", "moodle");
+
     return Optional.ofNullable(
-        switch (nameWithoutLabs) {
+        switch (file.getFileName().toString()) {
           case "moodle.csv" ->
               "in Moodle: Upload grading worksheet; tick \"Allow updating records\"";
           case "moodle-feedback.zip" -> "in Moodle: Upload multiple feedback files in a zip";

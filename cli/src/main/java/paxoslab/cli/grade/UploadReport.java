@@ -1,43 +1,38 @@
 package paxoslab.cli.grade;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.people.Worksheet;
-import paxoslab.course.people.Worksheet.Platform;
-import paxoslab.course.results.ResultFolder;
-import paxoslab.course.versions.UploadPlanner.Upload;
-import paxoslab.gradebook.CourseTotal;
+import paxoslab.course.scores.Grade;
+import paxoslab.gradebook.ExportFormat;
+import paxoslab.pipeline.LabGrades;
+import paxoslab.pipeline.LabWorksheets;
 
-/**
- * Prints which exported file to upload to which assignment in Moodle or Canvas, and which labs have
- * no assignment there.
- *
- * @param uploads the platforms' assignments, each with the labs whose points it gets
- */
-record UploadReport(
-    Surroundings surroundings, ResultFolder course, CourseTotal total, List<Upload> uploads) {
-  /**
-   * Prints the report.
-   *
-   * @param worksheets the learning platforms' worksheets, newest first
-   */
-  void print(List<Worksheet> worksheets) throws IOException {
+/** Prints which file to upload to which assignment in Moodle or Canvas, and which are missing. */
+record UploadReport(Surroundings surroundings, List<LabGrades> labs) {
+  /** Lists the uploads of some of the labs under the platforms' menu items. */
+  void print(Predicate<LabGrades> isListed) throws IOException {
     Map<String, List<String>> linesByMenu = new LinkedHashMap<>();
-    for (Upload upload : uploads) {
-      for (String ending : List.of(".csv", "-feedback.zip")) {
-        Path file = course.root().resolve(upload.file() + ending);
-        if (Files.exists(file)) {
-          String menu = UploadAdvice.menuFor(file).orElseThrow();
-          List<String> lines = linesByMenu.computeIfAbsent(menu, key -> new ArrayList<>());
-          lines.add("  %-9s  %s".formatted(upload.purpose(), surroundings.named(file)));
-          UploadAdvice.thingsToCheck(upload.sheet(), file)
-              .forEach(line -> lines.add(" ".repeat(13) + line));
+    for (LabGrades lab : labs.stream().filter(isListed).toList()) {
+      for (Path file : lab.files()) {
+        Optional<String> menu = UploadAdvice.menuFor(file);
+        if (menu.isPresent()) {
+          List<String> lines = linesByMenu.computeIfAbsent(menu.get(), key -> new ArrayList<>());
+          lines.add("  %-9s  %s".formatted(lab.lab().name(), surroundings.named(file)));
+          for (Worksheet sheet : lab.worksheets().sheets()) {
+            UploadAdvice.thingsToCheck(sheet, file)
+                .forEach(line -> lines.add(" ".repeat(13) + line));
+          }
         }
       }
     }
@@ -45,41 +40,62 @@ record UploadReport(
       note(menu);
       lines.forEach(this::note);
     });
-    worksheets.stream().map(Worksheet::platform).distinct().forEach(this::warnAboutMissing);
-    if (!worksheets.isEmpty()
-        && worksheets.get(0).isFromMoodle()
-        && !isFilledIn(worksheets.get(0))) {
-      note("the last worksheet isn't filled in, because its download hasn't been graded here");
+    warnAboutSharedAssignments();
+  }
+
+  private void warnAboutSharedAssignments() {
+    for (int i = 0; i < labs.size(); i++) {
+      for (LabGrades earlier : labs.subList(0, i)) {
+        if (!Collections.disjoint(targets(earlier), targets(labs.get(i)))) {
+          surroundings.tell(
+              "lab grade: warning: %s and %s have the same assignment on the platform, so one upload replaces the other; give each lab its own"
+                  .formatted(earlier.lab().name(), labs.get(i).lab().name()));
+        }
+      }
     }
   }
 
-  private boolean isFilledIn(Worksheet sheet) {
-    return uploads.stream()
-        .anyMatch(upload -> upload.sheet().table().file().equals(sheet.table().file()));
+  /** Canvas's column, or Moodle's numbers of the students, which are unique to an assignment. */
+  private static Set<String> targets(LabGrades lab) {
+    Set<String> targets = new HashSet<>();
+    for (Worksheet sheet : lab.worksheets().sheets()) {
+      targets.addAll(sheet.isFromMoodle() ? sheet.studentIds() : Set.of(sheet.gradeColumnName()));
+    }
+    return targets;
   }
 
-  /** Names the graded labs, and the total, for which a platform has no assignment. */
-  private void warnAboutMissing(Platform platform) {
-    List<Upload> platformUploads =
-        uploads.stream().filter(upload -> upload.sheet().platform() == platform).toList();
-    List<String> missing =
-        new ArrayList<>(
-            total.labs().stream()
-                .map(CourseTotal.Lab::name)
-                .filter(lab -> total.rows().stream().anyMatch(row -> row.grades().containsKey(lab)))
-                .filter(lab ->
-                    platformUploads.stream().noneMatch(upload -> upload.labs().contains(lab)))
-                .toList());
-    if (platformUploads.stream().noneMatch(Upload::isTotal)) {
-      missing.add("the total");
+  /** A line for each upload that a lab with grades should have, but that wasn't written. */
+  List<String> missingUploads() {
+    List<String> lines = new ArrayList<>();
+    for (LabGrades lab : labs.stream().filter(each -> !each.grades().isEmpty()).toList()) {
+      String title = lab.lab().title();
+      for (Worksheet other : lab.worksheets().ofOtherLabs()) {
+        lines.add(
+            other.isFromMoodle()
+                ? "%s has no upload: give its Moodle worksheet as --roster, with --lab %s."
+                    .formatted(title, lab.lab().name())
+                : "%s has no upload: %s"
+                    .formatted(title, LabWorksheets.describeMissingColumn(lab.lab(), other)));
+      }
+      for (ExportFormat format : List.of(ExportFormat.MOODLE, ExportFormat.CANVAS)) {
+        String table = format + ".csv";
+        if (lab.formats().contains(format)
+            && lab.files().stream().noneMatch(file -> file.endsWith(table))) {
+          lines.add("%s has no %s, because %s.".formatted(title, table, whyEmpty(lab)));
+        }
+      }
     }
-    if (!missing.isEmpty()) {
-      note(
-          (platform == Platform.MOODLE
-                  ? "no Moodle worksheet for %s; name it with --roster to have it filled in"
-                  : "no Canvas column for %s; write its name as \"assignment\" into course.json")
-              .formatted(String.join(", ", missing)));
+    return lines;
+  }
+
+  private static String whyEmpty(LabGrades lab) {
+    List<Grade> decided = lab.grades().stream().filter(Grade::isFinal).toList();
+    if (decided.isEmpty()) {
+      return "all its grades are open";
     }
+    return decided.stream().anyMatch(lab.book()::awaitsPublication)
+        ? "its grades include results that students can't see yet; add --publish to release them"
+        : "the platform's table has no row that may get a grade";
   }
 
   private void note(String line) {

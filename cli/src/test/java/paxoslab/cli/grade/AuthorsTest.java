@@ -101,26 +101,6 @@ class AuthorsTest {
   }
 
   @Test
-  void assignmentGetsEachLabThatWasNamedAlthoughFewHaveBegunIt() throws IOException {
-    folder.removePenalty();
-    folder.give(0, "name|Ann|Bob|Cyd", "");
-    folder.upload("in/Ann_11_assignsubmission_file/", 1000, 1000);
-    folder.upload("in/Bob_12_assignsubmission_file/", 1000);
-    folder.upload("in/Cyd_13_assignsubmission_file/", 500);
-    String worksheet =
-        GradingFolder.MOODLE
-            + GradingFolder.moodleRow(11, "Ann", "", "10-28")
-            + GradingFolder.moodleRow(12, "Bob", "", "10-28")
-            + GradingFolder.moodleRow(13, "Cyd", "", "10-28");
-
-    folder.give(0, worksheet, "--lab A --in in");
-    folder.give(0, worksheet, "--lab B --in in");
-
-    assertThat(folder.moodleUpload("r")).isEqualTo("Ann 1000, Bob 600, Cyd 300");
-    assertThat(folder.moodleUpload("r/labs/A")).isEmpty();
-  }
-
-  @Test
   void downloadWithoutTheNamedLabLeavesNoDeadlineThere() throws IOException {
     folder.give(0, "name|Ann", "");
     folder.upload("one/t1/", 1000);

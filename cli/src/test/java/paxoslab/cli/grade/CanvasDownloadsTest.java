@@ -28,7 +28,10 @@ class CanvasDownloadsTest {
   @BeforeEach
   void open() throws IOException {
     folder = new GradingFolder(root, new PreparedWorkers());
-    folder.table("gradebook.csv", CANVAS + "|Ada Ash,101,,|Bob Birch,102,,|Cy Cedar,103,,");
+    folder.table(
+        "gradebook.csv",
+        CANVAS.replace("(1)", "(1),Part B (2)")
+            + ",1000|Ada Ash,101,,,|Bob Birch,102,,,|Cy Cedar,103,,,");
     folder.table("groups.csv", GROUPS);
     folder.grade(0, "--out r --roster gradebook.csv --format csv,html,junit");
   }

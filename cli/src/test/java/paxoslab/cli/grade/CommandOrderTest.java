@@ -129,9 +129,9 @@ class CommandOrderTest {
         "course.json",
         "{\"visibility\": \"after_published\"," + folder.read("course.json").substring(1));
     writeCanvasGroupOfOne();
-    folder.grade(0, "--lab A --in in --roster gradebook.csv --roster groups.csv --out r");
-    folder.grade(0, "--lab B --in in --roster gradebook.csv --roster groups.csv --publish --out r");
-    assertThat(root.resolve("r/labs/A/canvas.csv")).content().doesNotContain("4711");
+    folder.grade(1, "--lab A --in in --roster gradebook.csv --roster groups.csv --out r");
+    folder.grade(1, "--lab B --in in --roster gradebook.csv --roster groups.csv --publish --out r");
+    assertThat(root.resolve("r/labs/A/canvas.csv")).doesNotExist();
     assertThat(root.resolve("r/labs/B/canvas.csv")).content().contains("4711");
   }
 }

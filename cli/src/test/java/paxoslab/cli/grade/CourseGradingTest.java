@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -200,14 +201,14 @@ class CourseGradingTest {
     lab.run("grade", "--merge", "all", "--out", "r", "--roster", "sheet.csv");
 
     assertThat(text("a/moodle.csv")).contains("Participant 17,ada,Submitted,100,");
-    assertThat(text("r/moodle.csv")).contains("Participant 17,ada,Submitted,60,");
+    assertThat(text("r/labs/A/moodle.csv")).contains("Participant 17,ada,Submitted,100,");
   }
 
   private static final String HEAD =
       "Identifier,Full name,Status,Grade,Maximum grade,Grade can be changed,"
           + "Last modified (submission),Last modified (grade),Feedback comments\n";
 
-  /** Moodle has an assignment, with a table and numbers of its own, for each lab and the total. */
+  /** Moodle has an assignment, with a table and numbers of its own, for each lab. */
   @Test
   void eachOfMoodlesTablesGetsTheGradesOfItsAssignment() throws IOException {
     HandedIn.correct(root.resolve("one"), "Ada Lee_17_assignsubmission_file_");
@@ -227,38 +228,35 @@ class CourseGradingTest {
 
     HandedIn.store(root.resolve("two"), "Ada Lee_27_assignsubmission_file_");
     HandedIn.store(root.resolve("two"), "Bob Roe_28_assignsubmission_file_");
-    Files.writeString(
-        root.resolve("total.csv"),
-        HEAD
-            + "Participant 37,Ada Lee,,,100.00,Yes,-,-,\n"
-            + "Participant 38,Bob Roe,,,100.00,Yes,-,-,\n");
     Files.writeString(root.resolve("times.csv"), "submission,submitted\n*,2026-11-01 10:00\n");
-    assertThat(
-            lab.run(
-                "grade --lab B --in two --roster total.csv --roster times.csv --out r".split(" ")))
-        .isZero();
+    assertThat(lab.run("grade --lab B --in two --roster times.csv --out r".split(" ")))
+        .isEqualTo(1);
+    assertThat(lab.out()).contains("--roster, with --lab B");
 
-    assertThat(lab.out()).contains("no Moodle worksheet for B; name it with --roster");
-    assertThat(text("r/moodle.csv")).contains("37,Ada Lee,,88,100.00");
+    Files.writeString(root.resolve("two.csv"), HEAD + "Participant 27,Ada Lee,,,100.00,Yes,-,-,\n");
+    for (String wrong : List.of("--roster two.csv", "--roster one.csv --lab B")) {
+      assertThat(lab.run(("grade --out r " + wrong).split(" "))).isEqualTo(2);
+      assertThat(lab.err()).contains("--lab");
+    }
+    assertThat(lab.run("grade --lab B --roster two.csv --out r".split(" "))).isZero();
+    assertThat(text("r/labs/B/moodle.csv")).contains("27,Ada Lee,,100,100.00");
+    assertThat(root.resolve("r/moodle.csv")).doesNotExist();
     assertThat(text("r/labs/A/moodle.csv")).contains("17,Ada Lee,Submitted,8,10.00");
   }
 
   @Test
-  void worksheetOfAnAssignmentWithTwoLabsGetsTheirSum() throws IOException {
-    Files.writeString(
-        root.resolve("course.json"),
-        COURSE.replace("}]}", "}, {\"lab\": \"D\", \"weight\": 900}]}"));
+  void worksheetThatIsGivenForTwoLabsGetsTheGradesOfEachWithAWarning() throws IOException {
     HandedIn.correct(root.resolve("one"), "Ada Lee_17_assignsubmission_file_");
     Files.writeString(
-        root.resolve("one.csv"), HEAD + "Participant 17,Ada Lee,,,10.00,Yes,2026-09-01 10:00,-,\n");
+        root.resolve("one.csv"), HEAD + "Participant 17,Ada Lee,,,10.00,Yes,2026-10-02 10:00,-,\n");
     lab.run("grade", "--in", "one", "--roster", "one.csv", "--out", "r");
     HandedIn.store(root.resolve("two"), "Ada Lee_17_assignsubmission_file_");
 
     lab.run("grade", "--lab", "B", "--in", "two", "--roster", "one.csv", "--out", "r");
 
-    assertThat(lab.out()).containsPattern("A\\+B +r/moodle-A\\+B.csv");
-    assertThat(text("r/moodle-A+B.csv")).contains("17,Ada Lee,,10,10.00");
-    assertThat(root.resolve("r/labs/A/moodle.csv")).as("it has lost its assignment").doesNotExist();
+    assertThat(lab.err()).contains("A and B");
+    assertThat(text("r/labs/A/moodle.csv")).contains("17,Ada Lee,,8,10.00");
+    assertThat(text("r/labs/B/moodle.csv")).contains("17,Ada Lee,,10,10.00");
   }
 
   @Test
@@ -279,8 +277,8 @@ class CourseGradingTest {
         .isZero();
 
     assertThat(lab.out())
-        .contains("r/labs/B/canvas.csv", "for the column Store (2)", "r/labs/B/canvas-feedback.zip")
-        .contains("no Canvas column for the total;");
+        .contains(
+            "r/labs/B/canvas.csv", "for the column Store (2)", "r/labs/B/canvas-feedback.zip");
     assertThat(text("r/labs/B/canvas.csv")).endsWith("\"Lee, Ada\",17,One,5\n");
     assertThat(root.resolve("r/canvas.csv")).doesNotExist();
   }

@@ -281,6 +281,17 @@ class FolderMigrationTest {
   private static Map<String, String> tables(Path results) throws IOException {
     Map<String, String> tables = files(results);
     tables.keySet().removeIf(name -> !name.matches("(labs/\\w+/)?(grades|moodle|canvas).*\\.csv"));
+    // Totals and uploads without rows are no longer uploaded.
+    tables
+        .entrySet()
+        .removeIf(table ->
+            table.getKey().matches(".*(moodle|canvas).*")
+                && ((!table.getKey().contains("/") && Files.isDirectory(results.resolve("labs")))
+                    || table
+                        .getValue()
+                        .lines()
+                        .skip(1)
+                        .allMatch(row -> row.contains("Points Possible"))));
     // The column "earned" of a lab's table has since come under the limit for unsafe solutions.
     tables.replaceAll((name, table) ->
         table.contains(",score,earned,")

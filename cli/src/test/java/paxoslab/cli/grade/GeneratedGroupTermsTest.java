@@ -34,7 +34,7 @@ import paxoslab.junit.TestLevel;
 @EnabledIf(value = UnicodeFileNames.CONDITION, disabledReason = "needs a UTF-8 locale")
 class GeneratedGroupTermsTest {
   private static final int TERMS = Integer.getInteger("lab.terms", TestLevel.NIGHTLY ? 280 : 14);
-  private static final String CANVAS_COLUMN = "Paxos, part A (1)";
+  private static final String CANVAS_COLUMN = "Part A (1)";
 
   @TempDir private Path root;
   private final CanvasModel canvas = new CanvasModel();

@@ -96,7 +96,7 @@ class GradeCommandTest {
 
   @Test
   void courseIsGradedAndAllFormatsAreWritten() throws IOException {
-    assertThat(status).isZero();
+    assertThat(status).as("the uploads wait for the secret seeds' publication").isEqualTo(1);
     assertThat(firstOutput)
         .containsPattern("ada +15 / 15 ")
         .containsPattern("bob +5 / 15 ")
@@ -117,10 +117,13 @@ class GradeCommandTest {
             "autolab/bob.txt",
             "junit/bob.xml",
             "grades.csv",
-            "canvas.csv",
-            "moodle.csv",
             "html/index.html",
-            "html/students/carl.html");
+            "html/students/carl.html")
+        .doesNotContainKeys("canvas.csv", "moodle.csv");
+
+    copy("hush", "r");
+    assertThat(lab.run("grade", "--out", "r", "--publish")).isZero();
+    assertThat(contents(root.resolve("r"))).containsKeys("canvas.csv", "moodle.csv");
   }
 
   @Test
@@ -129,7 +132,7 @@ class GradeCommandTest {
     Map<String, String> first = contents(root.resolve("r"));
 
     lab.setSecret("hush");
-    assertThat(grade("--out", "r", "--format", FORMS)).isZero();
+    assertThat(grade("--out", "r", "--format", FORMS)).isEqualTo(status);
     assertThat(lab.out()).contains("4 of 4 are already graded").doesNotContain("ada ");
     assertThat(contents(root.resolve("r"))).isEqualTo(first);
 

@@ -7,8 +7,10 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +19,7 @@ import paxoslab.cli.common.VerdictWorkers;
 import paxoslab.cli.term.PreparedWorkers;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.UnicodeFileNames;
+import paxoslab.util.files.Folders;
 
 /** The folders of version 2 keep their grades, also where today's rules would give others. */
 @Tag("slow")
@@ -49,5 +52,36 @@ class StoredTermsTest {
       assertThat(folder.read(results + "/changes.csv")).startsWith("\uFEFF").contains(reason);
     }
     assertThat(root.resolve("part/changes.csv")).hasBinaryContent(ofPart);
+  }
+
+  @Test
+  void labsKeepTheirWorksheetsAndTheTotalLosesItsUpload() throws IOException {
+    GradingFolder folder = open("moodle");
+    List<String> tables = List.of("r/grades.csv", "r/labs/A/moodle.csv", "r/labs/B/moodle.csv");
+    List<String> before = new ArrayList<>();
+    for (String table : tables) {
+      before.add(folder.read(table));
+    }
+
+    folder.grade(0, "--out r");
+
+    for (int i = 0; i < tables.size(); i++) {
+      assertThat(folder.read(tables.get(i))).isEqualTo(before.get(i));
+    }
+    assertThat(Folders.entries(root.resolve("r"), "{moodle*,set-aside}")).isEmpty();
+  }
+
+  @Test
+  void inferredColumnStaysUntilANewGradebookComes() throws IOException {
+    GradingFolder folder = open("canvas");
+    String upload = folder.read("r/labs/A/canvas.csv");
+
+    folder.grade(0, "--out r");
+    assertThat(folder.read("r/labs/A/canvas.csv")).isEqualTo(upload);
+    assertThat(root.resolve("r/canvas.csv")).doesNotExist();
+
+    String gradebook = "Student,ID,Section,Lab 1: part A (1)|Points Possible,,,100|Ada Ash,101,,80";
+    assertThat(folder.give(1, gradebook, "")).contains("Lab 1: part A (1)", "\"assignment\"");
+    assertThat(root.resolve("r/labs/A/canvas.csv")).doesNotExist();
   }
 }

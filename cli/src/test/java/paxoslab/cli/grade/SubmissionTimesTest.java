@@ -41,7 +41,7 @@ class SubmissionTimesTest {
     folder.grade(1, "--out r");
     assertThat(folder.scores("r/labs/A")).isEqualTo("Ada Ash ");
 
-    folder.give(0, MOODLE + moodleRow(11, "Ada Ash", "", "10-31"), "");
+    folder.give(0, MOODLE + moodleRow(11, "Ada Ash", "", "10-31"), "--lab A");
     assertThat(folder.moodleUpload("r/labs/A")).isEqualTo("Ada Ash 800");
   }
 

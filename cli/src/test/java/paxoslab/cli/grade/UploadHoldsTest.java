@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -71,7 +70,7 @@ class UploadHoldsTest {
 
     export("EX,", "55.00,");
     assertThat(folder.grade(1, REFRESH)).containsPattern("(?s)Bob Birch.*\\s50\\s+test");
-    assertThat(upload("r")).isEmpty();
+    assertThat(root.resolve("r/canvas.csv")).doesNotExist();
     assertThat(folder.scores("r")).isEqualTo("Ada Ash 800, Bob Birch ");
 
     folder.table("r/changes.csv", "student,points,reason|bob,50,From the teacher");
@@ -80,16 +79,15 @@ class UploadHoldsTest {
   }
 
   @Test
-  void earlierUploadsOfLabsAndTotalsAreReplaced() throws IOException {
+  void earlierUploadsAreReplacedAndTheTotalIsLeftToThePlatform() throws IOException {
     gradeAdaAndBob();
-    assertThat(upload("r")).isEqualTo(Map.of("101", "96", "102", "60"));
     change("bob,+100,Appeal,Ray");
     folder.grade(0, "--out r");
 
     export("80.00,96.00", "50.00,60.00");
     folder.grade(0, REFRESH);
     assertThat(upload("r/labs/A")).containsEntry("102", "60");
-    assertThat(upload("r")).containsEntry("102", "72");
+    assertThat(root.resolve("r/canvas.csv")).doesNotExist();
   }
 
   @Test
@@ -100,7 +98,7 @@ class UploadHoldsTest {
     folder.grade(1, REFRESH);
     folder.grade(1, "--out r");
     assertThat(upload("r/labs/A")).containsOnlyKeys("101");
-    assertThat(upload("r")).containsOnlyKeys("101");
+
     assertThat(UploadedFiles.pages(root.resolve("r/labs/A/canvas-feedback.zip"))).hasSize(1);
 
     change("bob,+100,Appeal,Ray and Kim");
@@ -113,16 +111,20 @@ class UploadHoldsTest {
   }
 
   @Test
-  void teachersTotalStaysUntilItIsCleared() throws IOException {
-    gradeAdaAndBob();
-    export("80,96", "50,99");
-    assertThat(folder.grade(1, REFRESH)).containsPattern("Bob Birch.*Total \\(3\\) has 99");
-    assertThat(upload("r")).containsOnlyKeys("101");
-    assertThat(upload("r/labs/A")).containsOnlyKeys("101", "102");
+  void labWithoutItsColumnHasNoUploadUntilTheCourseNamesIt() throws IOException {
+    folder.write(
+        "sheet.csv",
+        folder.read("sheet.csv").replace("Part A", "Paxos").replace("Total", "Homework 1A"));
+    startCourse();
+    folder.upload("in/ashada_101_9001_", 800);
 
-    export("80,96", "50,");
-    folder.grade(0, REFRESH);
-    assertThat(upload("r")).containsEntry("102", "60");
+    assertThat(folder.grade(1, GRADE_A)).contains("Paxos (1), Homework 1A (3)", "\"assignment\"");
+    assertThat(root.resolve("r/labs/A/canvas.csv")).doesNotExist();
+
+    folder.write(
+        "course.json", folder.read("course.json").replace("\"A\",", "\"A\", assignment: Paxos,"));
+    folder.grade(0, "--out r");
+    assertThat(upload("r/labs/A")).isEqualTo(Map.of("101", "80"));
   }
 
   @Test
@@ -131,7 +133,6 @@ class UploadHoldsTest {
     export("72,", "50,");
     folder.grade(0, REFRESH);
     assertThat(upload("r/labs/A")).containsOnlyKeys("102");
-    assertThat(upload("r")).containsOnlyKeys("101", "102");
 
     change("ada,+100,Appeal,Ray");
     folder.grade(1, "--out r");
@@ -153,7 +154,7 @@ class UploadHoldsTest {
 
     folder.table("sheet.csv", sheet.formatted("\"8,50\""));
     folder.grade(1, REFRESH);
-    assertThat(folder.read("r/moodle.csv")).doesNotContain("Ada");
+    assertThat(root.resolve("r/moodle.csv")).doesNotExist();
   }
 
   @Test
@@ -198,7 +199,7 @@ class UploadHoldsTest {
 
     change("ada,+100,In hospital,Ray");
     folder.grade(1, "--out r");
-    assertThat(upload("r/labs/A")).isEmpty();
+    assertThat(root.resolve("r/labs/A/canvas.csv")).doesNotExist();
     export("90,", "80,");
     folder.grade(0, REFRESH);
     export("85,", "85,");
@@ -235,15 +236,14 @@ class UploadHoldsTest {
   void uploadsWaitUntilStudentsMaySeeTheResults() throws IOException {
     folder.write(
         "course.json", "{visibility: after_published," + folder.read("course.json").substring(1));
-    gradeAdaAndBob();
-    for (String results : List.of("r", "r/labs/A")) {
-      assertThat(upload(results)).isEmpty();
-    }
-    assertThat(folder.scores("r/labs/A")).isEqualTo("Ada Ash 800, Bob Birch 500");
+    startCourse();
+    folder.upload("in/ashada_101_9001_", 800);
+
+    assertThat(folder.grade(1, GRADE_A)).contains("--publish");
+    assertThat(root.resolve("r/labs/A/canvas.csv")).doesNotExist();
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ada Ash 800");
 
     folder.grade(0, "--out r --publish");
-    for (String results : List.of("r", "r/labs/A")) {
-      assertThat(upload(results)).containsOnlyKeys("101", "102");
-    }
+    assertThat(upload("r/labs/A")).containsOnlyKeys("101");
   }
 }

@@ -128,7 +128,7 @@ class UploadsTest {
   }
 
   @Test
-  void canvasKeepsTheGradesOfAMissingLabAndOfAnOpenTotal() throws IOException {
+  void canvasKeepsTheGradesOfAMissingLabAndOfAnOpenOne() throws IOException {
     folder.upload("in/ashada_101_9001_", 800);
     folder.upload("in/birchbob_102_9002_", 500);
     folder.upload("in/cedarcy_103_9003_", 400);
@@ -141,15 +141,13 @@ class UploadsTest {
     folder.grade(1, "--out r --lab A --roster dates.csv");
     canvas.grades(PART_A).put("103", "1");
     canvas.grades("Part B (2)").put("102", "2");
-    canvas.grades("Total (3)").put("103", "3");
 
-    for (String lab : List.of("r/labs/A", "r/labs/B", "r")) {
+    for (String lab : List.of("r/labs/A", "r/labs/B")) {
       canvas.importGrades(root.resolve(lab).resolve("canvas.csv"));
     }
 
     assertThat(canvas.grades(PART_A)).isEqualTo(Map.of("101", "800", "102", "500", "103", "1"));
     assertThat(canvas.grades("Part B (2)")).isEqualTo(Map.of("101", "500", "102", "2"));
-    assertThat(canvas.grades("Total (3)")).isEqualTo(Map.of("101", "68", "102", "30", "103", "3"));
   }
 
   @Test
@@ -241,12 +239,12 @@ class UploadsTest {
 
     moodle.groups.putAll(Map.of("12", Set.of("13"), "13", Set.of("14", "15", "16")));
     exportWorksheet("Red", "Blue", "Blue", "Blue");
-    String output = folder.grade(0, "--out r --roster sheet.csv");
+    String output = folder.grade(0, "--out r --lab A --roster sheet.csv");
     assertThat(moodlePages()).containsOnlyKeys("13");
     assertThat(output).containsPattern("no feedback page.*Bob Birch.*Cy Cedar.*Di Dogwood");
 
     exportWorksheet("Red", "Blue", "Red", "Blue");
-    folder.grade(0, "--out r --roster sheet.csv");
+    folder.grade(0, "--out r --lab A --roster sheet.csv");
     assertThat(inLabA("moodle-feedback.zip")).doesNotExist();
   }
 
@@ -263,18 +261,10 @@ class UploadsTest {
   }
 
   @Test
-  void moodleGroupGetsEachLabsPageButNobodysTotal() throws IOException {
+  void worksheetWithTheFilesOfSeveralLabsNeedsItsLab() throws IOException {
     submitMoodleGroups();
     folder.upload("in/Red_12_assignsubmission_file/", 800, 500);
-    folder.upload("in/Blue_13_assignsubmission_file/", 600, 300);
-    folder.grade(0, "--out r --in in --roster sheet.csv");
 
-    appeal("Ada Ash");
-
-    Map<String, String> pages = moodle.deliver(root.resolve("r/moodle-feedback.zip"));
-    assertThat(pages.get("14"))
-        .contains("800 of 1000", "500 of 1000")
-        .doesNotContain("hospital", "850 of");
-    assertThat(pages.get("15")).contains("600 of 1000", "300 of 1000").doesNotContain("Ada Ash");
+    assertThat(folder.grade(2, "--out r --in in --roster sheet.csv")).contains("--lab");
   }
 }

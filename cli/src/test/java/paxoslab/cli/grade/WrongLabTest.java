@@ -145,16 +145,26 @@ class WrongLabTest {
   }
 
   @Test
-  void worksheetOfAnotherAssignmentDatesNothing() throws IOException {
+  void worksheetOfAnotherAssignmentIsRejected() throws IOException {
     folder.addToCourse("\"zone\": \"UTC\"");
-    for (int month : List.of(10, 11)) {
-      folder.upload(month + "/Red_51_assignsubmission_file/", month);
-      folder.table(month + ".csv", MOODLE + moodleRow(month, "Ann", "Red", month + "-28"));
-    }
-    grade("A", "10");
+    folder.upload("moodle/Ann_10_assignsubmission_file/", 1000);
+    folder.table("other.csv", MOODLE + moodleRow(11, "Ann", "", "11-28"));
 
-    assertThat(folder.grade(1, "--out r --lab A --in 11 --roster 11.csv"))
-        .contains("--lab", "A, 11.csv");
-    assertThat(folder.moodleUpload("r/labs/A")).isEqualTo("");
+    assertThat(folder.grade(2, "--out r --lab A --in moodle --roster other.csv"))
+        .contains("other.csv", "Ann_10");
+  }
+
+  @Test
+  void mailedFilesDoNotGetTheTimeOfTheUploadInTheWorksheet() throws IOException {
+    folder.addToCourse("\"zone\": \"UTC\"");
+    folder.upload("moodle/Ann_10_assignsubmission_file/", 500);
+    folder.upload("mailed/a1/", 1000);
+    folder.table("sheet.csv", MOODLE + moodleRow(10, "Ann", "", "10-28"));
+    folder.grade(0, "--out r --lab A --in moodle --roster sheet.csv");
+
+    folder.grade(1, "--out r --lab A --in mailed --roster sheet.csv");
+    folder.give(0, "login,submitted|a1,@10-31", "--lab A");
+
+    assertThat(folder.moodleUpload("r/labs/A")).isEqualTo("Ann 800");
   }
 }

@@ -87,7 +87,7 @@ final class Delivery {
   void expect() {
     GradeModel model = results.model(download);
     results.given.add(download);
-    results.sheets.put(download.assignment(), tables.sheet());
+    results.giveSheet(tables.sheet());
     if (listsGroups()) {
       model.listCanvasGroups();
     }

@@ -30,7 +30,7 @@ final class ExportCheck {
   /** The maxima in the platforms' tables. */
   private static final int LAB_MAXIMUM = 3000;
 
-  private static final int TOTAL_MAXIMUM = 7000;
+  private static final int SINGLE_LAB_MAXIMUM = 7000;
 
   private final ModelledResults results;
   private final TermPlatform platform;
@@ -46,6 +46,9 @@ final class ExportCheck {
     }
     if (results.labCount > 1) {
       checkTotals();
+      assertThat(Folders.entries(results.folder, "{moodle,canvas}*"))
+          .as("uploads of totals")
+          .isEmpty();
     }
     if (platform == TermPlatform.MOODLE || platform == TermPlatform.CANVAS) {
       for (Sheet sheet : results.sheets.values()) {
@@ -163,39 +166,17 @@ final class ExportCheck {
 
   private void checkUploads(Sheet sheet) throws IOException {
     boolean isMoodle = platform == TermPlatform.MOODLE;
-    String file = isMoodle ? "moodle.csv" : "canvas.csv";
-    if (sheet.assignment() != TermFiles.TOTAL) {
-      int lab = results.labCount == 1 ? 0 : sheet.assignment();
-      // With one lab, Canvas's column is the course's assignment.
-      double maximum = isMoodle || results.labCount > 1 ? LAB_MAXIMUM : TOTAL_MAXIMUM;
-      checkUpload(
-          results.labFolder(results.folder, lab).resolve(file),
-          sheet,
-          student ->
-              results.publishedLabs.contains(lab)
-                  ? results.expected(student, lab)
-                  : ModelledResults.NONE,
-          results.course.maximum,
-          maximum);
-    }
-    if (results.labCount > 1 && (sheet.assignment() == TermFiles.TOTAL || !isMoodle)) {
-      checkUpload(
-          results.folder.resolve(file),
-          sheet,
-          this::visibleTotal,
-          results.course.maximum * results.labCount,
-          TOTAL_MAXIMUM);
-    }
-  }
-
-  /** A total isn't uploaded while it includes results that its student can't see yet. */
-  private String visibleTotal(int student) {
-    boolean isHidden =
-        IntStream.range(0, results.labCount)
-            .anyMatch(lab ->
-                !results.publishedLabs.contains(lab)
-                    && results.models.get(lab).upload(student).isPresent());
-    return isHidden ? ModelledResults.NONE : results.expectedTotal(student);
+    int lab = results.labCount == 1 ? 0 : sheet.assignment();
+    Path table =
+        results.labFolder(results.folder, lab).resolve(isMoodle ? "moodle.csv" : "canvas.csv");
+    assertThat(Files.exists(table)).as("%s exists", table).isEqualTo(results.expectsUpload(lab));
+    // With one lab, Canvas's column is the course's assignment.
+    checkUpload(
+        table,
+        sheet,
+        student -> results.expectedInUpload(student, lab),
+        results.course.maximum,
+        isMoodle || results.labCount > 1 ? LAB_MAXIMUM : SINGLE_LAB_MAXIMUM);
   }
 
   /** A table has each final grade, scaled to the platform's maximum, and no other. */
@@ -256,7 +237,7 @@ final class ExportCheck {
         Stream<Path> pages = Files.walk(zip.getPath("/"))) {
       Optional<Path> own =
           pages
-              .filter(page -> page.toString().matches(".*_" + id + "_.*_(feedback|total)\\.html"))
+              .filter(page -> page.toString().matches(".*_" + id + "_.*_feedback\\.html"))
               .findFirst();
       return own.isPresent() ? Optional.of(headline(own.get())) : Optional.empty();
     }

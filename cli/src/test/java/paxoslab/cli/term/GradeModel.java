@@ -240,6 +240,10 @@ final class GradeModel {
     return new Result(counting(student).orElseThrow().files.content(), course.maximum);
   }
 
+  boolean hasGrades() {
+    return !versions.isEmpty();
+  }
+
   /** The upload that counts for a student. */
   Optional<Upload> upload(int student) {
     return counting(student).map(version -> version.upload);

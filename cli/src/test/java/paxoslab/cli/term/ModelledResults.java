@@ -47,10 +47,14 @@ final class ModelledResults {
   /** The stage that {@code --after} has named; null until then. */
   @Nullable ModelledResults earlierStage;
 
+  private final int stage;
+  private @Nullable Sheet lastSheet;
+
   /** Writes the downloads of all labs, or of one stage. */
   ModelledResults(TermFiles term, TermCourse course, int stage) throws IOException {
     this.term = term;
     this.course = course;
+    this.stage = stage;
     folder = term.root.resolve(course.hasStages ? "week" + stage : "results");
     labCount = course.hasStages ? 1 : course.assignments;
     for (int lab = 0; lab < labCount; lab++) {
@@ -99,6 +103,31 @@ final class ModelledResults {
       scores.add(score.equals(NONE) && !models.get(lab).unclaimed().isEmpty() ? OPEN : score);
     }
     return sum(scores);
+  }
+
+  /** An upload has no grade that its student can't see yet. */
+  String expectedInUpload(int student, int lab) {
+    return publishedLabs.contains(lab) ? expected(student, lab) : NONE;
+  }
+
+  /** An upload is written only if a student in the platform's table gets a grade. */
+  boolean expectsUpload(int lab) {
+    // Canvas has one gradebook for all labs.
+    Sheet sheet = term.platform == TermPlatform.CANVAS ? lastSheet : sheets.get(lab + stage);
+    return sheet != null
+        && sheet.lines().stream().anyMatch(line -> isNumber(expectedInUpload(line.who(), lab)));
+  }
+
+  boolean expectsMissingUpload() {
+    return (term.platform == TermPlatform.MOODLE || term.platform == TermPlatform.CANVAS)
+        && IntStream.range(0, labCount)
+            .anyMatch(lab -> models.get(lab).hasGrades() && !expectsUpload(lab));
+  }
+
+  /** Records that a platform's table is the newest of its assignment. */
+  void giveSheet(Sheet sheet) {
+    sheets.put(sheet.assignment(), sheet);
+    lastSheet = sheet;
   }
 
   boolean expectsHolds() {

@@ -155,8 +155,7 @@ final class StaffTables {
       term.writeTable(
           roster, download.edited("", line -> true, line -> line.inGroupOf(pick(lines))).sheet());
     }
-    console.check(
-        results, "--roster " + roster + (random.nextBoolean() ? results.labOption(download) : ""));
+    giveAlone(roster);
   }
 
   /** States the authors of the files that have none. */

@@ -117,7 +117,9 @@ final class TermConsole {
     }
 
     boolean isSumOpen = results.earlierStage != null && results.earlierStage.expectsHolds();
-    assertThat(status).as("the exit status").isEqualTo(results.expectsHolds() || isSumOpen ? 1 : 0);
+    assertThat(status)
+        .as("the exit status")
+        .isEqualTo(results.expectsHolds() || results.expectsMissingUpload() || isSumOpen ? 1 : 0);
     new ExportCheck(results).run();
     new ExportCheck(folders.get(folders.size() - 1)).checkStageSum();
     if (random.nextInt(8) == 0 && mayRepeat) {

@@ -32,9 +32,6 @@ import paxoslab.util.files.WholeFile;
 final class TermFiles {
   static final List<String> LABS = List.of("A", "B", "D", "counter", "backup", "raft", "shards");
 
-  /** The number of the assignment that gets the total. */
-  static final int TOTAL = LABS.size();
-
   /** The start of a folder's name that identifies nobody. */
   static final String MISNAMED = "untitled-";
 

@@ -56,7 +56,7 @@ enum TermPlatform {
       boolean isExtended = line.extension() != null && !listsDeadlines(sheet);
       String deadline =
           line.isGarbled() && line.extension() != null ? GARBLED : time(due, MOODLES_TIME);
-      return "Participant %d,%s,%s,\"Submitted for grading%s -  - \",%s%s,%d.00,Yes,\"%s\",-,"
+      return "Participant %d,%s,%s,\"Submitted for grading%s -  - \",%s%s,3000.00,Yes,\"%s\",-,"
           .formatted(
               moodles(sheet.assignment(), line.who()),
               line.name(),
@@ -64,7 +64,6 @@ enum TermPlatform {
               isExtended ? " - Extension granted until: " + deadline : "",
               listsDeadlines(sheet) ? ",\"" + deadline + "\",," : "",
               sheet.hasGroups() ? line.group() + "," : "",
-              sheet.assignment() == TermFiles.TOTAL ? 7000 : 3000,
               submitted(line));
     }
 
@@ -107,7 +106,7 @@ enum TermPlatform {
     String head(Sheet sheet) {
       return """
       Student,ID,SIS User ID,SIS Login ID,Section,Raft quiz (1),Part A (2),Part B (3),\
-      Part D (4),Lab 4: Counter (5),Backup (6),Raft (7),Shards (8),Systems (77)
+      Part D (4),Counter (5),Backup (6),Raft (7),Shards (8),Systems (77)
       Points Possible,,,,,10,3000,3000,3000,3000,3000,3000,3000,7000\
       """;
     }

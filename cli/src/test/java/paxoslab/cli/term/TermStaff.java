@@ -14,7 +14,6 @@ import java.util.Set;
 import paxoslab.cli.term.GradeModel.Hold;
 import paxoslab.cli.term.TermDownload.Delivered;
 import paxoslab.cli.term.TermDownload.Line;
-import paxoslab.cli.term.TermDownload.Sheet;
 import paxoslab.cli.term.TermDownload.Upload;
 
 /** The things that the staff do with one results folder during a term, chosen at random. */
@@ -263,10 +262,7 @@ final class TermStaff {
     }
   }
 
-  /**
-   * Fetches a download again at the end of the term, when students have left or changed names. With
-   * Moodle, the worksheet for the totals comes with it.
-   */
+  /** Fetches a download again at the end of the term, when students have left or changed names. */
   void exportAgain() throws IOException {
     if (results.labCount == 1 || hasRepaired || platform == TermPlatform.REPOSITORIES) {
       return;
@@ -283,20 +279,7 @@ final class TermStaff {
     if (fresh.submissions().isEmpty()) {
       return;
     }
-    Delivery delivery = new Delivery(results, term.write(fresh), random);
-    if (platform == TermPlatform.MOODLE) {
-      Sheet total =
-          new Sheet(
-              TermFiles.TOTAL,
-              old.sheet().due(),
-              fresh.sheet().lines().stream()
-                  .map(line -> term.people.line(line.who(), 1, "", null, null))
-                  .toList());
-      term.writeTable("total.csv", total);
-      results.sheets.put(TermFiles.TOTAL, total);
-      delivery.otherRosters.add("total.csv");
-    }
-    grade(delivery);
+    grade(term.write(fresh));
   }
 
   void grade(TermDownload download) throws IOException {

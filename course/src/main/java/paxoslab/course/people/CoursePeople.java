@@ -15,6 +15,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -54,7 +55,7 @@ public final class CoursePeople extends KnownPeople {
   public static final String FILE = ".people.json";
 
   private static final String FORMAT = "paxoslab-people";
-  private static final int VERSION = 4;
+  private static final int VERSION = 5;
 
   /**
    * The content of the JSON file.
@@ -63,6 +64,7 @@ public final class CoursePeople extends KnownPeople {
    * @param tables the mentions in each table or download
    * @param listed the class list
    * @param works the submissions
+   * @param assignments null in a list that the migration has yet to convert
    */
   private record Saved(
       String format,
@@ -74,6 +76,7 @@ public final class CoursePeople extends KnownPeople {
       List<Question> answers,
       List<MixedUpResults.Entry> mixedUp,
       boolean hasClassList,
+      @Nullable LabAssignments assignments,
       @Nullable JsonElement facts) {}
 
   private final SubmissionIndex submissions = new SubmissionIndex(this);
@@ -89,6 +92,8 @@ public final class CoursePeople extends KnownPeople {
 
   /** The students on the current roster, as mentions in the roster's order. */
   private List<Integer> classList = List.of();
+
+  private LabAssignments assignments = new LabAssignments();
 
   /** True once a roster has listed the whole class. */
   private boolean hasClassList;
@@ -124,6 +129,7 @@ public final class CoursePeople extends KnownPeople {
     people.questions.addAll(saved.answers);
     people.classList = saved.listed;
     people.savedFacts = saved.facts;
+    people.assignments = Objects.requireNonNullElse(saved.assignments, people.assignments);
     saved.works.forEach(people.submissions::put);
     people.hasClassList = saved.hasClassList;
     people.mixedUp.entries.addAll(saved.mixedUp);
@@ -161,6 +167,7 @@ public final class CoursePeople extends KnownPeople {
             questions,
             List.copyOf(mixedUp.entries),
             hasClassList,
+            assignments,
             facts);
     return (new Gson().toJson(saved) + "\n").getBytes(StandardCharsets.UTF_8);
   }
@@ -179,6 +186,10 @@ public final class CoursePeople extends KnownPeople {
     rows.stream().filter(row -> !alreadyListed.contains(personOf(row))).forEach(updated::add);
     classList = updated;
     hasClassList |= replaces && rows.stream().anyMatch(this::identifiesPerson);
+  }
+
+  public LabAssignments assignments() {
+    return assignments;
   }
 
   public boolean hasClassList() {

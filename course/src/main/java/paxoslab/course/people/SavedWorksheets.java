@@ -1,11 +1,9 @@
 package paxoslab.course.people;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -22,8 +20,8 @@ import paxoslab.util.files.WholeFile;
 public record SavedWorksheets(ResultFolder results) {
   /**
    * A file with this ending marks the worksheet beside it as neither scaled up nor {@linkplain
-   * Worksheet#isChecked checked}. It may name a Canvas column. Without a worksheet's name, it marks
-   * the uploads of its folder that have no worksheet.
+   * Worksheet#isChecked checked}. Without a worksheet's name, it marks the uploads of its folder
+   * that have no worksheet.
    */
   public static final String UNCHECKED = ".unchecked";
 
@@ -38,22 +36,16 @@ public record SavedWorksheets(ResultFolder results) {
       Path mark = results.fileToRead(file.getFileName() + UNCHECKED);
       Optional<Worksheet> sheet =
           Worksheet.read(results.fileToRead(String.valueOf(file.getFileName())));
-      if (Files.exists(mark)) {
-        String column = new String(Files.readAllBytes(mark), StandardCharsets.UTF_8);
-        sheet =
-            sheet
-                .map(Worksheet::unscaledAndUnchecked)
-                .map(marked ->
-                    marked.assignments().contains(column)
-                        ? marked.withGradeColumn(column)
-                        : marked);
-      }
-      sheet.ifPresent(sheets::add);
+      (Files.exists(mark) ? sheet.map(Worksheet::unscaledAndUnchecked) : sheet)
+          .ifPresent(sheets::add);
     }
     return sheets;
   }
 
-  /** Stores a worksheet, replacing earlier exports of the same assignments. */
+  /**
+   * Stores a table. A gradebook replaces the earlier ones that have no other columns. Moodle's
+   * worksheets stay, because undoing a command can bring back any of them.
+   */
   public void save(Worksheet sheet) throws IOException {
     List<Worksheet> earlier = all();
     if (!earlier.isEmpty()
@@ -67,7 +59,7 @@ public record SavedWorksheets(ResultFolder results) {
     if (sheet.isChecked()) {
       HeldFiles.delete(mark);
     } else {
-      WholeFile.writeDurably(mark, sheet.gradeColumnName().getBytes(StandardCharsets.UTF_8));
+      WholeFile.writeDurably(mark, new byte[0]);
     }
     WholeFile.writeDurably(results.root().resolve(name), Files.readAllBytes(file(sheet)));
     for (Worksheet old : earlier) {
@@ -82,9 +74,8 @@ public record SavedWorksheets(ResultFolder results) {
     if (old.platform() != sheet.platform()) {
       return false;
     }
-    // Moodle's student ids are unique to an assignment. Canvas has a column for each assignment.
     return sheet.isFromMoodle()
-        ? !Collections.disjoint(sheet.studentIds(), old.studentIds())
+        ? sheet.digest().equals(old.digest())
         : sheet.assignments().containsAll(old.assignments());
   }
 

@@ -15,8 +15,10 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import paxoslab.course.CourseException;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
+import paxoslab.course.Student;
 import paxoslab.course.download.DownloadFormat;
 
 /**
@@ -139,7 +141,7 @@ public final class SubmissionIndex {
    * Records a download's submissions for a lab, with their authors.
    *
    * @param entries the students as the download names them, at least one per submission
-   * @param rosters those that came with them, and are known to apply
+   * @param rosters those that came with them
    * @param teamTables the rows of the tables that have listed this lab's teams, oldest first
    */
   public void recordDownload(
@@ -159,29 +161,16 @@ public final class SubmissionIndex {
   }
 
   /**
-   * Takes a roster that came without files as the lab's own, unless it is another Moodle
-   * assignment's. Returns the authors that it names, by submission.
+   * Takes a roster that came without files as the lab's own. Returns the authors that it names, by
+   * submission.
    */
   public Map<String, List<Integer>> adoptRoster(String lab, RosterFile roster) {
-    List<DownloadEntry> entries = countingEntries(lab);
-    if (!rosterAppliesTo(lab, entries, roster)) {
-      return Map.of();
-    }
     List<Integer> mentions = known.addTable(roster);
     String table = known.addTable(mentions);
     RosterAuthors rows = new RosterAuthors(known, mentions, Set.of());
     Map<String, List<Integer>> authors = authorsBySubmissionColumn(lab, roster);
-    Set<String> sameAssignment = tablesWithIds(known.perAssignmentIds(mentions));
-    for (DownloadEntry entry : entries) {
-      boolean isFromOtherAssignment =
-          roster.isFromMoodle()
-              && find(lab, entry.submission())
-                  .map(LabSubmission::worksheet)
-                  .filter(own -> !sameAssignment.contains(own))
-                  .isPresent();
-      if (!isFromOtherAssignment) {
-        authors.putIfAbsent(entry.submission(), rows.byGroupName(entry, roster.isFromMoodle()));
-      }
+    for (DownloadEntry entry : countingEntries(lab)) {
+      authors.putIfAbsent(entry.submission(), rows.byGroupName(entry, roster.isFromMoodle()));
       if (roster.isFromMoodle() && !hasWorksheet(lab, entry.submission())) {
         update(lab, entry.submission(), old -> old.withAuthors(old.authors, table));
       }
@@ -215,7 +204,7 @@ public final class SubmissionIndex {
   }
 
   /** The submissions that count in a lab, as a download would name their students. */
-  public List<DownloadEntry> countingEntries(String lab) {
+  private List<DownloadEntry> countingEntries(String lab) {
     return countingSubmissions(lab).values().stream().map(SubmissionIndex::inferEntry).toList();
   }
 
@@ -273,46 +262,39 @@ public final class SubmissionIndex {
   }
 
   /**
-   * True if a roster's groups and times apply to a download. They don't if it is Moodle's worksheet
-   * for another assignment. The student ids reveal that, because Moodle assigns new ones in each
-   * assignment. As a side effect, a Moodle worksheet's rows are added to the known people.
+   * Throws if a worksheet gives the students of Moodle's submissions other numbers. It is then
+   * another assignment's, because Moodle numbers them anew in each.
    */
-  public boolean rosterAppliesTo(String lab, List<DownloadEntry> entries, RosterFile roster) {
-    if (!roster.isFromMoodle()) {
-      return true;
+  public static void requireSameAssignment(RosterFile roster, List<String> moodleSubmissions) {
+    List<Student> rows = roster.rows().stream().map(RosterEntry::student).toList();
+    Set<String> ids = rows.stream().map(Student::id).collect(Collectors.toSet());
+    if (!roster.isFromMoodle()
+        || moodleSubmissions.stream().map(SubmissionIndex::numberOf).anyMatch(ids::contains)) {
+      return;
     }
-    Set<String> rosterIds = known.perAssignmentIds(known.addTable(roster));
-    List<LabSubmission> rosterSubmissions = inMoodleAssignment(rosterIds);
-    Set<String> names = entries.stream().map(DownloadEntry::submission).collect(Collectors.toSet());
-    if (entries.stream().anyMatch(entry -> rosterIds.contains(entry.idNumber()))
-        || rosterSubmissions.stream().anyMatch(submission -> names.contains(submission.name))) {
-      return true;
+    for (String submission : moodleSubmissions) {
+      if (!numberOf(submission).isEmpty()
+          && rows.stream()
+              .anyMatch(row -> PersonName.areAlike(row.name(), withoutNumber(submission)))) {
+        throw new CourseException(
+            "%s has other numbers than the submissions, such as %s, so it is another assignment's; check the worksheet and --lab"
+                .formatted(roster.file(), submission));
+      }
     }
-    boolean rosterHasOtherDownload = !rosterSubmissions.isEmpty();
-    boolean downloadHasOtherRoster = names.stream().anyMatch(name -> hasWorksheet(lab, name));
-    if (rosterHasOtherDownload || downloadHasOtherRoster) {
-      return false;
-    }
-    if (entries.stream().noneMatch(DownloadEntry::isFromMoodle)) {
-      // There are no ids to compare, so accept any worksheet in which somebody has submitted.
-      return roster.rows().stream().anyMatch(row -> row.student().submitted() != null);
-    }
-    // A group's folder has the group's id, which isn't in the worksheet, so match it by name.
-    GroupIndex<RosterEntry> groups = new GroupIndex<>(roster.rows(), RosterEntry::groups);
-    return entries.stream().anyMatch(entry -> !groups.find(entry.name()).isEmpty());
   }
 
-  /**
-   * The labs that have submissions from a Moodle worksheet's assignment; none for another table.
-   */
-  public Set<String> labsOfWorksheet(RosterFile roster) {
-    Set<String> ids =
-        roster.isFromMoodle()
-            ? roster.rows().stream()
-                .map(row -> PersonMention.normalizeId(row.student().id()))
-                .collect(Collectors.toSet())
-            : Set.of();
-    return inMoodleAssignment(ids).stream().map(LabSubmission::lab).collect(Collectors.toSet());
+  /** The names of a lab's graded submissions that came from Moodle. */
+  public List<String> moodleSubmissions(String lab) {
+    Set<String> fromMoodle =
+        known.mentions.stream()
+            .filter(mention -> !mention.isRow() && !mention.hasStableIds())
+            .map(PersonMention::submission)
+            .collect(Collectors.toSet());
+    return inLab(lab).stream()
+        .filter(LabSubmission::hasResult)
+        .map(LabSubmission::name)
+        .filter(fromMoodle::contains)
+        .toList();
   }
 
   /** The submissions for the Moodle assignment in which students have these ids. */

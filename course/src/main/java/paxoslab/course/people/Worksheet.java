@@ -8,11 +8,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -21,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DateNotes;
+import paxoslab.course.Digests;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterTable;
 import paxoslab.course.RosterTable.Row;
@@ -32,7 +31,7 @@ import paxoslab.course.Student;
  *
  * <p>Moodle exports one table per assignment. Its headers are in the user's language, so columns
  * often have to be found by position (see {@link MoodleLayout}). Canvas exports the whole gradebook
- * with one column per assignment, of which {@link #forAssignment} or {@link #withGradeColumn}
+ * with one column per assignment, of which {@link #withColumnNamed} or {@link #withGradeColumn}
  * selects one.
  *
  * @param gradeColumn the index of the grade column; for Canvas, valid only once the assignment is
@@ -45,10 +44,6 @@ public record Worksheet(
     Platform platform, RosterTable table, int gradeColumn, boolean isScaled, boolean isChecked) {
   /** A student's id with an optional prefix, such as {@code Participant 17}. */
   private static final Pattern LAST_NUMBER = Pattern.compile("^\\D*(\\d+)$");
-
-  /** Words in an assignment's name that don't identify a lab. */
-  private static final String FILLERS =
-      "\\b(lab|part|assignment|project|homework|paxos)\\d*\\b|\\d";
 
   /** A Canvas assignment's column name, such as {@code Paxos (4711)}. */
   private static final Pattern ASSIGNMENT = Pattern.compile("(.+) \\(\\d+\\)");
@@ -122,33 +117,9 @@ public record Worksheet(
     return platform == Platform.MOODLE;
   }
 
-  /**
-   * Selects the grade column for an assignment.
-   *
-   * @param assignment its name in the rubric, which may be part of the column's name
-   * @param lab the lab after which the column may be named instead; null if there is none
-   * @throws CourseException if no single column matches
-   */
-  public Worksheet forAssignment(String assignment, @Nullable String lab) {
-    if (isFromMoodle()) {
-      return this;
-    }
-    List<String> columns = assignments();
-    Optional<String> column =
-        columnNamed(assignment)
-            .or(() -> columnContaining(assignment))
-            .or(() -> Optional.ofNullable(lab).flatMap(this::columnNamedAfter));
-    if (column.isPresent()) {
-      return withGradeColumn(column.get());
-    }
-    throw new CourseException(
-        "%s: no column is clearly that of \"%s\"; write one of these as \"assignment\" in the rubric: %s"
-            .formatted(
-                table.file(),
-                assignment,
-                columns.isEmpty()
-                    ? "none, as the export has no assignment"
-                    : String.join(", ", columns)));
+  /** Identifies the table's contents. */
+  public String digest() {
+    return Digests.ofText(table.header() + "\n" + table.rows().stream().map(Row::cells).toList());
   }
 
   /** Selects one of Canvas's grade columns. */
@@ -171,35 +142,27 @@ public record Worksheet(
         platform, table, gradeColumn, /* isScaled= */ false, /* isChecked= */ false);
   }
 
-  /** The Canvas column with exactly this name, with or without its number. */
-  public Optional<String> columnNamed(String assignment) {
-    String wanted = RosterColumn.normalize(assignment);
-    return uniqueColumn(name -> RosterColumn.normalize(name).equals(wanted))
-        .or(() -> uniqueColumn(name -> RosterColumn.normalize(title(name)).equals(wanted)));
-  }
-
   /**
-   * The only Canvas column whose name contains the assignment's, or else the one that is selected.
+   * Selects the only Canvas column that has exactly one of these names, in any letter case, with or
+   * without its number. An earlier name wins.
    */
-  public Optional<String> columnContaining(String assignment) {
-    return uniqueColumn(
-            name -> RosterColumn.normalize(name).contains(RosterColumn.normalize(assignment)))
-        .or(() -> uniqueColumn(gradeColumnName()::equals));
+  public Optional<Worksheet> withColumnNamed(List<String> names) {
+    for (String name : names) {
+      List<String> found =
+          assignments().stream()
+              .filter(column -> isSameName(column, name) || isSameName(title(column), name))
+              .toList();
+      if (!found.isEmpty()) {
+        return found.size() == 1
+            ? Optional.of(withGradeColumn(found.getFirst()))
+            : Optional.empty();
+      }
+    }
+    return Optional.empty();
   }
 
-  /**
-   * The only Canvas column that names a lab, as {@code Lab 1: Counter (12)} or {@code Paxos, part A
-   * (13)} do.
-   */
-  public Optional<String> columnNamedAfter(String lab) {
-    return uniqueColumn(column ->
-        RosterColumn.normalize(title(column).toLowerCase(Locale.ROOT).replaceAll(FILLERS, ""))
-            .equals(RosterColumn.normalize(lab)));
-  }
-
-  private Optional<String> uniqueColumn(Predicate<String> condition) {
-    List<String> found = assignments().stream().filter(condition).toList();
-    return found.size() == 1 ? Optional.of(found.get(0)) : Optional.empty();
+  private static boolean isSameName(String first, String second) {
+    return RosterColumn.foldCase(first.strip()).equals(RosterColumn.foldCase(second.strip()));
   }
 
   /** The name of an assignment without Canvas's number. */
@@ -273,14 +236,6 @@ public record Worksheet(
       points = points.min(platformMax);
     }
     return points.stripTrailingZeros().toPlainString();
-  }
-
-  /** True if the worksheet has a submission time for anyone. */
-  public boolean hasSubmissions() {
-    return rosterEntries(CourseZone.MACHINE_DEFAULT).stream()
-        .map(RosterEntry::student)
-        .anyMatch(student ->
-            student.submitted() != null || !student.dateNotes().unreadableTime().isEmpty());
   }
 
   /** The normalized ids of its students. */

@@ -19,7 +19,7 @@ import paxoslab.util.files.WrittenFiles;
  * of them, so only another grade on the platform is a teacher's.
  */
 public final class WrittenGrades {
-  private static final Pattern UPLOAD = Pattern.compile("canvas\\.csv|moodle(-.+\\+.+)?\\.csv");
+  private static final Pattern UPLOAD = Pattern.compile("(canvas|moodle)\\.csv");
 
   /** The file's contents. A key is an assignment and a student's id. */
   private static final class Saved {

@@ -239,6 +239,7 @@ public final class CourseFacts {
           own.versions().add(copy);
         }
       }
+      people.assignments().addMissing(lab, other.people.assignments());
       own.deadlines().addMissing(theirs.deadlines(), newIndexes);
       own.freeDays().addMissing(theirs.freeDays(), newIndexes);
       theirs.teamTables().stream()

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
 import paxoslab.course.StudentDetails;
@@ -55,12 +56,21 @@ final class DateRecorder {
   /** Records the dates of a download, given the versions of each of its submissions. */
   void recordWithFiles(Map<Arrival, List<SubmittedVersion>> arrived) {
     arrived.forEach((arrival, team) -> addTime(team, arrival.entries()));
+    boolean isFromMoodle =
+        context.delivery().students().stream().anyMatch(DownloadEntry::isFromMoodle);
     Collection<List<SubmittedVersion>> uploads =
         byUpload(arrived.values().stream().flatMap(List::stream)).values();
     for (RosterFile roster : context.rosters()) {
       Map<Integer, List<Student>> rows = rowsByPerson(roster);
       rows.forEach((person, ofPerson) -> addPersonalDates(person, ofPerson, roster));
-      uploads.forEach(team -> addTime(team, rowsOf(team, rows)));
+      for (List<SubmittedVersion> team : uploads) {
+        List<Student> teamRows = rowsOf(team, rows);
+        if (roster.isFromMoodle() && !isFromMoodle) {
+          // Mailed files don't get the time of the upload that they replace.
+          teamRows.removeIf(row -> isFromPlatform(row) && hasTimeOfOtherUpload(row, team));
+        }
+        addTime(team, teamRows);
+      }
     }
     context.rosters().forEach(this::applyStarRow);
   }
@@ -296,6 +306,12 @@ final class DateRecorder {
   private static boolean isFromPlatform(StudentDetails details) {
     return !details.dateNotes().platformTime().isEmpty()
         || !details.dateNotes().unreadableTime().isEmpty();
+  }
+
+  private boolean hasTimeOfOtherUpload(StudentDetails row, List<SubmittedVersion> team) {
+    return StatedDate.timeIn(row, zone)
+        .filter(time -> team.stream().anyMatch(version -> isTimeOfOtherUpload(time, version)))
+        .isPresent();
   }
 
   private boolean isTimeOfOtherUpload(StatedDate time, SubmittedVersion version) {

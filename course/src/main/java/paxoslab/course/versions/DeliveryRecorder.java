@@ -12,11 +12,13 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
+import paxoslab.course.DownloadEntry;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterEntry;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SubmissionIndex;
+import paxoslab.course.people.Worksheet;
 
 /**
  * Adds a {@link Delivery}, the submissions and rosters that one grading command brings, to the
@@ -84,11 +86,17 @@ public final class DeliveryRecorder {
                     && !delivery.submissionsWith(lab).isEmpty())
             .toList();
     if (labs.size() > 1 && !facts.holdsOnlyForResults) {
+      rosters.forEach(DeliveryRecorder::requireNoWorksheet);
       rosters.forEach(roster -> requireNoDates(roster, Student::hasLabDates));
     }
+    List<String> fromMoodle =
+        delivery.students().stream()
+            .filter(DownloadEntry::isFromMoodle)
+            .map(DownloadEntry::submission)
+            .toList();
+    rosters.forEach(roster -> SubmissionIndex.requireSameAssignment(roster, fromMoodle));
     for (String lab : labs) {
-
-      LabDelivery context = context(lab, rosters, roster -> describesDownload(roster, lab));
+      LabDelivery context = context(lab, rosters);
       AuthorRecorder authors = new AuthorRecorder(context, unidentified);
       VersionRecorder versions = new VersionRecorder(context, /* isOnlyLab= */ labs.size() == 1);
       Map<Arrival, List<Integer>> teams = new LinkedHashMap<>();
@@ -100,18 +108,12 @@ public final class DeliveryRecorder {
     }
   }
 
-  /** The submissions that show a worksheet to be the download's own may lack this lab. */
-  private boolean describesDownload(RosterFile roster, String lab) {
-    SubmissionIndex index = people.submissions();
-    return index.rosterAppliesTo(lab, delivery.entriesWith(lab), roster)
-        || index.rosterAppliesTo(lab, delivery.students(), roster);
-  }
-
   private void recordWithoutFiles(RosterFile written, boolean isFirst) throws IOException {
     Set<Integer> unidentified = people.unidentifiedMentions();
-    Set<String> worksheetLabs = people.submissions().labsOfWorksheet(written);
-    String lab =
-        namedLab == null && worksheetLabs.size() == 1 ? worksheetLabs.iterator().next() : namedLab;
+    String lab = namedLab;
+    if (lab == null && facts.hasVersions()) {
+      requireNoWorksheet(written);
+    }
     if (lab == null && written.listsTeams() && facts.hasVersions()) {
       throw new CourseException(
           written.file()
@@ -135,16 +137,17 @@ public final class DeliveryRecorder {
       return;
     }
 
-    SubmissionIndex index = people.submissions();
-    boolean applies =
-        facts.isSingleLab()
-            ? index.rosterAppliesTo(lab, index.countingEntries(lab), roster)
-            : worksheetLabs.isEmpty() || worksheetLabs.contains(lab);
-    LabDelivery context = context(lab, List.of(roster), any -> applies);
-    if (applies) {
-      new AuthorRecorder(context, unidentified).correct(roster);
-      names.requireKnown(roster, lab, unidentified);
-      new DateRecorder(context).recordWithoutFiles(roster);
+    SubmissionIndex.requireSameAssignment(roster, people.submissions().moodleSubmissions(lab));
+    LabDelivery context = context(lab, List.of(roster));
+    new AuthorRecorder(context, unidentified).correct(roster);
+    names.requireKnown(roster, lab, unidentified);
+    new DateRecorder(context).recordWithoutFiles(roster);
+  }
+
+  private static void requireNoWorksheet(RosterFile roster) {
+    if (roster.isFromMoodle()) {
+      throw new CourseException(
+          roster.file() + " is the worksheet of one lab, but none is named; give it with --lab");
     }
   }
 
@@ -155,19 +158,13 @@ public final class DeliveryRecorder {
     }
   }
 
-  private LabDelivery context(String lab, List<RosterFile> rosters, Predicate<RosterFile> applies) {
-    LabDelivery context =
-        new LabDelivery(facts, lab, delivery, rosters.stream().filter(applies).toList(), notices);
+  /** A worksheet belongs to the lab with which it is given. */
+  private LabDelivery context(String lab, List<RosterFile> rosters) throws IOException {
     for (RosterFile roster : rosters) {
-      // The worksheet of the totals has no times.
-      if (!context.rosters().contains(roster)
-          && roster.rows().stream().anyMatch(row -> row.student().hasDates())) {
-        context.notice(
-            RecordingNotice.Kind.WORKSHEET_IGNORED,
-            String.valueOf(roster.file().getFileName()),
-            "its groups and times are ignored");
+      if (roster.isFromMoodle()) {
+        people.assignments().assign(lab, Worksheet.read(roster.file()).orElseThrow());
       }
     }
-    return context;
+    return new LabDelivery(facts, lab, delivery, rosters, notices);
   }
 }

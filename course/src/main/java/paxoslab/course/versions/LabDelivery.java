@@ -9,7 +9,7 @@ import paxoslab.course.people.RosterFile;
 /**
  * What one command brings for one lab. The recorders of authors, versions and dates share it.
  *
- * @param rosters those that are about this lab
+ * @param rosters the command's, or one that came without files
  * @param notices collects what the staff should know
  */
 record LabDelivery(

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.InstantJson;
 import paxoslab.course.people.SubmissionIndex;
@@ -25,10 +26,14 @@ public record LabUndo(Snapshot before, Snapshot after) {
     private final LabFacts facts;
     private final List<LabSubmission> index;
 
+    /** Null in the record of a folder before version 3. */
+    private final @Nullable List<String> worksheets;
+
     public Snapshot(CourseFacts course, String lab) {
       facts =
           InstantJson.GSON.fromJson(InstantJson.GSON.toJsonTree(course.lab(lab)), LabFacts.class);
       index = course.people.submissions().inLab(lab);
+      worksheets = List.copyOf(course.people.assignments().worksheetsOf(lab));
     }
   }
 
@@ -77,6 +82,9 @@ public record LabUndo(Snapshot before, Snapshot after) {
     facts.freeDays().undo(before.facts.freeDays(), after.facts.freeDays());
     undo(facts.teamTables(), before.facts.teamTables(), after.facts.teamTables());
     course.people.submissions().undo(before.index, after.index);
+    if (before.worksheets != null && after.worksheets != null) {
+      undo(course.people.assignments().worksheetsOf(lab), before.worksheets, after.worksheets);
+    }
   }
 
   /** Takes back the step from one earlier state of a list to another. */

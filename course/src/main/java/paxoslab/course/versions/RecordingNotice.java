@@ -8,7 +8,6 @@ package paxoslab.course.versions;
 public record RecordingNotice(String lab, Kind kind, String subject, String detail) {
   /** What happened. */
   public enum Kind {
-    WORKSHEET_IGNORED,
     AUTHORS_CORRECTED,
     AUTHORS_KEPT,
 

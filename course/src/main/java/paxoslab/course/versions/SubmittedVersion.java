@@ -42,9 +42,6 @@ final class SubmittedVersion {
   /** See {@link SubmissionOrigin#repairOf}. */
   @Nullable String repairOf;
 
-  /** True if a command was about only this lab when it brought the files. */
-  boolean isForThisLab;
-
   /** True if Canvas took it for this lab without marking it as late. */
   boolean isPunctual;
 

@@ -56,7 +56,7 @@ final class VersionRecorder {
             .findFirst()
             .orElseGet(() -> add(arrival, author, ofStudent));
     version.downloads.add(downloadKey);
-    version.isForThisLab |= isOnlyLab;
+
     if (version.repairOf == null) {
       version.repairOf = arrival.origin().repairOf();
     }
