@@ -43,6 +43,13 @@ public record Hold(Reason reason, String detail) {
     this(reason, "");
   }
 
+  boolean isAboutIdentity() {
+    return switch (reason) {
+      case UNKNOWN_AUTHORS, UNKNOWN_GROUP, MAYBE_SAME_PERSON -> true;
+      default -> false;
+    };
+  }
+
   public boolean isAboutDates() {
     return switch (reason) {
       case NO_TIME,

@@ -131,6 +131,12 @@ public record Student(
     return withIdentity(submission, name, id, person, all);
   }
 
+  /** Returns this student with only the holds that leave open who made a submission. */
+  public Student withOnlyHoldsAboutIdentity() {
+    return withIdentity(
+        submission, name, id, person, holds.stream().filter(Hold::isAboutIdentity).toList());
+  }
+
   public boolean isHeldFor(Hold.Reason reason) {
     return holds.stream().anyMatch(hold -> hold.reason() == reason);
   }

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import paxoslab.course.Student;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
+import paxoslab.course.scores.PointChange;
 import paxoslab.gradebook.CourseTotal.Lab;
 import paxoslab.gradebook.CourseTotal.Row;
 import paxoslab.intake.Intake;
@@ -135,6 +136,9 @@ public record CourseBook(
    * hold or partly hidden.
    */
   private String totalHeading(Row row) {
+    if (total.labs().stream().allMatch(row::isExcusedFrom)) {
+      return "Excused from all labs";
+    }
     boolean showsSum =
         row.isFinal() && total.labs().stream().noneMatch(lab -> isPartlyHidden(row, lab));
     String sum = showsSum ? total.totalText(row) : "Incomplete";
@@ -147,7 +151,9 @@ public record CourseBook(
   /** A student's unweighted score in a lab, or the reason why none is shown. */
   private String labStatus(Row row, Lab lab) {
     Grade grade = row.gradeIn(lab);
-    if (grade == null) {
+    if (row.isExcusedFrom(lab)) {
+      return "the other labs count more instead";
+    } else if (grade == null) {
       return lab.futureDueDay() == null ? NOT_SUBMITTED : "due on " + lab.futureDueDay();
     } else if (!grade.isFinal()) {
       return "open until the staff have reviewed it";
@@ -159,6 +165,9 @@ public record CourseBook(
 
   /** A lab's contribution to a student's total, such as {@code 17.5 of 20}. */
   private String weightedPointsText(Row row, Lab lab) {
+    if (row.isExcusedFrom(lab)) {
+      return PointChange.EXCUSED;
+    }
     boolean isShown = CourseTotal.isSubmittedOrDue(row, lab) && !isPartlyHidden(row, lab);
     return (isShown ? CourseTotal.pointsText(row, lab) : "–")
         + " of "
@@ -170,7 +179,7 @@ public record CourseBook(
 
     Grade grade = row.gradeIn(lab);
     Gradebook book = labBooks.get(lab.name());
-    return grade != null && book != null && !book.isFullyVisible(grade);
+    return grade != null && book != null && !grade.isExcused() && !book.isFullyVisible(grade);
   }
 
   private Path labHtmlFolder(Lab lab) {
@@ -207,7 +216,7 @@ public record CourseBook(
     for (Lab lab : total.labs()) {
       Grade grade = row.gradeIn(lab);
       if (grade == null) {
-        cells.add("–");
+        cells.add(row.isExcusedFrom(lab) ? PointChange.EXCUSED : "–");
       } else {
         String staffPage =
             "../labs/%s/html/staff/%s.html"

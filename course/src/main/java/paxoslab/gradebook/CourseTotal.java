@@ -5,12 +5,14 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CsvTable;
 import paxoslab.course.Student;
 import paxoslab.course.scores.Grade;
+import paxoslab.course.scores.PointChange;
 
 /**
  * The grade table of a course with several labs: a row per student, with a weighted total.
@@ -40,8 +42,14 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
    * One student.
    *
    * @param grades by the names of the labs that they submitted
+   * @param excusedOnPlatform the names of labs, which needn't have a grade
    */
-  public record Row(Student student, Map<String, Grade> grades) {
+  public record Row(Student student, Map<String, Grade> grades, Set<String> excusedOnPlatform) {
+    boolean isExcusedFrom(Lab lab) {
+      Grade grade = gradeIn(lab);
+      return excusedOnPlatform.contains(lab.name) || (grade != null && grade.isExcused());
+    }
+
     @Nullable Grade gradeIn(Lab lab) {
       return grades.get(lab.name);
     }
@@ -62,16 +70,34 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
   /** A student's weighted points for a lab; 0 without a submission. */
   private static BigDecimal weightedPoints(Row row, Lab lab) {
     Grade grade = row.gradeIn(lab);
-    if (grade == null) {
+    if (grade == null || grade.isExcused()) {
       return BigDecimal.ZERO;
     }
     BigDecimal maxPoints = BigDecimal.valueOf(Math.max(1, grade.result().points()));
     return grade.score().multiply(lab.weight).divide(maxPoints, 2, RoundingMode.HALF_UP);
   }
 
-  /** The sum over all labs. */
-  public BigDecimal total(Row row) {
-    return sum(lab -> weightedPoints(row, lab));
+  /** The sum over all labs. An excused lab's weight goes to the others. */
+  private BigDecimal total(Row row) {
+    return withoutExcused(row, lab -> weightedPoints(row, lab));
+  }
+
+  private BigDecimal withoutExcused(Row row, Function<Lab, BigDecimal> points) {
+    return scale(
+        sum(lab -> row.isExcusedFrom(lab) ? BigDecimal.ZERO : points.apply(lab)),
+        countingWeight(row),
+        maxPoints());
+  }
+
+  private BigDecimal countingWeight(Row row) {
+    return sum(lab -> row.isExcusedFrom(lab) ? BigDecimal.ZERO : lab.weight);
+  }
+
+  /** Converts points out of what counts for a student to points out of the whole maximum. */
+  static BigDecimal scale(BigDecimal points, BigDecimal counting, BigDecimal maximum) {
+    return counting.signum() == 0 || counting.compareTo(maximum) == 0
+        ? points
+        : points.multiply(maximum).divide(counting, 2, RoundingMode.HALF_UP).stripTrailingZeros();
   }
 
   private BigDecimal sum(Function<Lab, BigDecimal> points) {
@@ -87,7 +113,7 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
 
   /** The most points that a student can have so far. */
   BigDecimal maxPointsSoFar(Row row) {
-    return sum(lab -> isSubmittedOrDue(row, lab) ? lab.weight : BigDecimal.ZERO);
+    return withoutExcused(row, lab -> isSubmittedOrDue(row, lab) ? lab.weight : BigDecimal.ZERO);
   }
 
   /** The maximum total at the end of the course. */
@@ -106,19 +132,26 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
   /** A row's cells under {@link #headings}; empty where nothing was submitted. */
   public List<String> cells(Row row) {
     List<String> cells = new ArrayList<>();
-    labs.forEach(lab -> cells.add(row.gradeIn(lab) == null ? "" : pointsText(row, lab)));
+    labs.forEach(lab ->
+        cells.add(row.gradeIn(lab) == null && !row.isExcusedFrom(lab) ? "" : pointsText(row, lab)));
     cells.add(totalText(row));
     return cells;
   }
 
   static String pointsText(Row row, Lab lab) {
     Grade grade = row.gradeIn(lab);
-    return grade == null || grade.isFinal() ? formatPoints(weightedPoints(row, lab)) : OPEN;
+    if (grade != null && !grade.isFinal()) {
+      return OPEN;
+    }
+    return row.isExcusedFrom(lab) ? PointChange.EXCUSED : formatPoints(weightedPoints(row, lab));
   }
 
   String totalText(Row row) {
     if (!row.isFinal()) {
       return OPEN;
+    }
+    if (labs.stream().allMatch(row::isExcusedFrom)) {
+      return PointChange.EXCUSED;
     }
     return row.isEmpty() ? "" : formatPoints(total(row));
   }

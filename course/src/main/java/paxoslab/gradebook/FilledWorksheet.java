@@ -44,9 +44,7 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
   }
 
   private Optional<Entry> entryOf(Row row) {
-    boolean isExcused =
-        sheet.isChecked() && sheet.isExcuse(row.cells().get(sheet.gradeColumn()).strip());
-    return isExcused ? Optional.empty() : Optional.ofNullable(entries.get(sheet.id(row)));
+    return Optional.ofNullable(entries.get(sheet.id(row)));
   }
 
   /** The filled-in worksheet as a CSV file. */

@@ -143,6 +143,7 @@ public record Gradebook(
     Predicate<Grade> hasRow =
         grade ->
             grade.isFinal()
+                && !grade.isExcused()
                 && !(isChecked && awaitsPublication(grade))
                 && !deducted.contains(grade.student().person());
     // A row without a score would remove a grade in Canvas, and replace a comment in Moodle.

@@ -16,6 +16,7 @@ import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradedPart;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.scores.Grade;
+import paxoslab.course.scores.PointChange;
 
 /** Formats grades as CSV files, with one row per student. */
 record GradesCsv(CourseRubric rubric) {
@@ -44,7 +45,11 @@ record GradesCsv(CourseRubric rubric) {
       row.put("submission", grade.name());
       row.put("name", grade.student().name());
       row.put("email", grade.student().email());
-      row.put("status", result.status().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+      row.put(
+          "status",
+          grade.isExcused()
+              ? PointChange.EXCUSED
+              : result.status().name().toLowerCase(Locale.ROOT).replace('_', '-'));
       // Empty for an open grade, so that staff who enter grades by hand don't mistake it for a 0.
       row.put("score", grade.scoreOr(""));
       row.put("earned", grade.safety().earned());

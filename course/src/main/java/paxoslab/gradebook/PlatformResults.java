@@ -177,6 +177,7 @@ record PlatformResults(CourseRubric rubric, Audience students) {
     String reason = grade.result().reason();
     String statusNote =
         switch (grade.result().status()) {
+          case NOT_SUBMITTED -> "Nothing was submitted.\n";
           case REFUSED, NEEDS_A_LOOK -> "Your submission could not be used.\n" + reason + "\n";
           case CRASHED -> "The grader failed. The staff will look into it.\n";
           case OUT_OF_TIME -> "Your submission ran out of time: " + reason + "\n";

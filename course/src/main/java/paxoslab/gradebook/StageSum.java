@@ -6,12 +6,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import paxoslab.course.CourseException;
 import paxoslab.course.CsvTable;
 import paxoslab.course.RosterTable;
@@ -20,6 +23,7 @@ import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.Roster;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.results.StageLinks;
+import paxoslab.course.scores.PointChange;
 
 /**
  * The scores of one stage (milestone), read from the folder into which it was graded. {@link
@@ -27,12 +31,14 @@ import paxoslab.course.results.StageLinks;
  *
  * @param name the name of the stage's folder
  * @param scores each student's score, which is empty while their grade is on hold
+ * @param excused those of the students for whom the stage doesn't count
  * @param maxPoints the stage's maximum points
  * @param isIncomplete true if a student without a score may yet get one
  */
 public record StageSum(
     String name,
     Map<Student, Optional<BigDecimal>> scores,
+    Set<Student> excused,
     BigDecimal maxPoints,
     boolean isIncomplete) {
   private static final List<String> COLUMNS =
@@ -54,25 +60,33 @@ public record StageSum(
     }
     List<String> header = new ArrayList<>(List.of("name", "email"));
     stages.forEach(stage -> header.add(stage.name + " of " + stage.maxPoints));
-    header.add(
-        "sum of "
-            + stages.stream().map(StageSum::maxPoints).reduce(BigDecimal.ZERO, BigDecimal::add));
+    BigDecimal maximum =
+        stages.stream().map(StageSum::maxPoints).reduce(BigDecimal.ZERO, BigDecimal::add);
+    header.add("sum of " + maximum);
     CsvTable sums = new CsvTable().row(header);
     // Register the students of all stages first, because a later stage may show that two records
     // are the same person.
     stages.forEach(stage -> people.addPeople(List.copyOf(stage.scores.keySet())));
     List<Map<Integer, Optional<BigDecimal>>> scoresByStageAndPerson = new ArrayList<>();
+    List<Set<Integer>> excusedByStage = new ArrayList<>();
     for (StageSum stage : stages) {
       scoresByStageAndPerson.add(stage.registerAndKeyByPerson(people));
+      excusedByStage.add(stage.excusedPeople(people));
     }
     Set<Integer> allPeople = new LinkedHashSet<>();
     scoresByStageAndPerson.forEach(stage -> allPeople.addAll(stage.keySet()));
     for (Student student : people.students(allPeople)) {
       List<String> row = new ArrayList<>(List.of(student.name(), student.email()));
       BigDecimal sum = BigDecimal.ZERO;
+      BigDecimal counting = maximum;
       // A sum is on hold if the student's identity is in doubt, or if any stage's grade is on hold.
       boolean isOnHold = !student.holds().isEmpty();
       for (int i = 0; i < stages.size(); i++) {
+        if (excusedByStage.get(i).contains(student.person())) {
+          counting = counting.subtract(stages.get(i).maxPoints);
+          row.add(PointChange.EXCUSED);
+          continue;
+        }
         Optional<BigDecimal> score =
             scoresByStageAndPerson
                 .get(i)
@@ -83,7 +97,13 @@ public record StageSum(
         sum = sum.add(score.orElse(BigDecimal.ZERO));
         row.add(score.map(BigDecimal::toPlainString).orElse(CourseTotal.OPEN));
       }
-      row.add(isOnHold ? CourseTotal.OPEN : sum.toPlainString());
+      boolean isAllExcused =
+          excusedByStage.stream().allMatch(excused -> excused.contains(student.person()));
+      String sumText =
+          isAllExcused
+              ? PointChange.EXCUSED
+              : CourseTotal.scale(sum, counting, maximum).toPlainString();
+      row.add(isOnHold ? CourseTotal.OPEN : sumText);
       sums.row(row);
     }
     return new ExportFiles(results).writeFile("sum.csv", sums.bytesForExcel());
@@ -103,6 +123,14 @@ public record StageSum(
     return byPerson;
   }
 
+  private Set<Integer> excusedPeople(CoursePeople people) {
+    List<Student> students = List.copyOf(scores.keySet());
+    List<Integer> personNumbers = people.addPeople(students);
+    return excused.stream()
+        .map(student -> personNumbers.get(students.indexOf(student)))
+        .collect(Collectors.toSet());
+  }
+
   public boolean hasOpenGrades() {
     return isIncomplete || scores.containsValue(Optional.<BigDecimal>empty());
   }
@@ -116,6 +144,7 @@ public record StageSum(
     RosterTable table = RosterTable.readHandEdited(file, COLUMNS::contains);
     Roster roster = Roster.readSaved(folder.resolve(".roster.csv"));
     Map<Student, Optional<BigDecimal>> scores = new LinkedHashMap<>();
+    Set<Student> excused = new HashSet<>();
     BigDecimal maxPoints = BigDecimal.ZERO;
     for (RosterTable.Row row : table.rows()) {
       Student student =
@@ -123,18 +152,24 @@ public record StageSum(
               table.cell(row, "submission"), table.cell(row, "name"), table.cell(row, "email"));
       // Prefer the roster's entry, whose ids distinguish students with the same name.
       Student known =
-          roster.students(student.submission()).stream()
+          Stream.concat(
+                  roster.students(student.submission()).stream(), roster.students("").stream())
               .filter(listed -> listed.name().equals(student.name()) && !scores.containsKey(listed))
               .sorted(Comparator.comparing(listed -> !listed.email().equals(student.email())))
               .findFirst()
               .orElse(student);
       String score = table.cell(row, "score");
+      if (!score.isEmpty() && table.cell(row, "status").equals(PointChange.EXCUSED)) {
+        excused.add(known);
+        score = "0";
+      }
       scores.put(
           known, score.isEmpty() ? Optional.empty() : Optional.of(parseNumber(score, file, row)));
       maxPoints = maxPoints.max(parseNumber(table.cell(row, "points"), file, row));
     }
     boolean isIncomplete = new StageLinks(new ResultFolder(folder)).isIncomplete();
-    return new StageSum(String.valueOf(folder.getFileName()), scores, maxPoints, isIncomplete);
+    return new StageSum(
+        String.valueOf(folder.getFileName()), scores, excused, maxPoints, isIncomplete);
   }
 
   /** Parses a number that a spreadsheet may have saved with a decimal comma. */

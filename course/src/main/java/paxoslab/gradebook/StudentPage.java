@@ -125,11 +125,15 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
           case NEEDS_A_LOOK ->
               "This submission could not be read as it was handed in; the staff will look into it.";
           case REFUSED -> "This submission could not be used, so it earns nothing.";
+          case NOT_SUBMITTED -> "Nothing was submitted.";
           case CRASHED -> "The grader failed; the staff will look into it.";
           case OUT_OF_TIME -> "This submission ran out of time. " + grade.result().headline();
           case GRADED -> grade.result().headline();
         };
     headline = (headline + " " + grade.safety().describe()).strip();
+    if (members.stream().allMatch(Grade::isExcused)) {
+      return "This lab is excused, so its points don't count. " + headline;
+    }
     String late = Phrases.count(grade.daysLate(), "day");
     boolean hasSamePenalty =
         members.stream().map(Grade::pointsAfterPenalty).distinct().count() == 1;

@@ -23,6 +23,7 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.results.StageLinks;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.LabPoints;
+import paxoslab.course.scores.CorrectedResults;
 import paxoslab.migration.Assumption.Kind;
 import paxoslab.report.SafetyVerdict;
 import paxoslab.util.files.Folders;
@@ -267,7 +268,10 @@ public final class FolderMigration implements Closeable {
           folder.hasGraderFiles()
               || !folder.readAll().isEmpty()
               || (folder.equals(top) && !conversion.outdated.isEmpty());
-      if (saved.version() < FolderVersion.CURRENT && isUsed) {
+      // The staff may begin a lab's folder with its changes.csv.
+      boolean isBegunByStaff =
+          !folder.exists() && FolderVersion.of(top).version() == FolderVersion.CURRENT;
+      if (saved.version() < FolderVersion.CURRENT && isUsed && !isBegunByStaff) {
         conversion.outdated.add(folder);
         planSteps(folder, saved.version(), conversion);
       }
@@ -300,6 +304,9 @@ public final class FolderMigration implements Closeable {
       planRubrics(folder, conversion);
       conversion.files.putAll(RecordsMigration.convertBase(folder));
       conversion.files.putAll(RecordsMigration.convertScores(folder));
+    }
+    if (version < 3) {
+      conversion.files.putAll(CorrectedResults.acceptAmbiguousRows(folder));
     }
     if (version < 2) {
       List<GradeResult> results = new ArrayList<>(folder.readAll());

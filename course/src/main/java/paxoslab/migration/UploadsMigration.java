@@ -10,13 +10,12 @@ import paxoslab.course.people.SavedWorksheets;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.WrittenGrades;
 import paxoslab.course.results.ResultFolder;
-import paxoslab.course.scores.CorrectedResults;
 import paxoslab.util.files.Folders;
 
 /**
  * Keeps the uploads of a folder of version 1 as they are. That version scaled only the labs of a
- * course up, gave every final grade a row, and took a name in {@code changes.csv} for a
- * submission's if it could. This class returns the new contents by file, and writes nothing.
+ * course up, and gave every final grade a row. This class returns the new contents by file, and
+ * writes nothing.
  */
 final class UploadsMigration {
   private UploadsMigration() {}
@@ -32,7 +31,7 @@ final class UploadsMigration {
           Folders.entries(folder.root(), "*.csv").stream()
               .filter(table -> table.equals(folder.fileToRead(String.valueOf(table.getFileName()))))
               .toList());
-      files.putAll(CorrectedResults.acceptAmbiguousRows(folder));
+
       if (Files.exists(folder.root().resolve("canvas.csv"))
           || Files.exists(folder.root().resolve("moodle.csv"))) {
         files.put(folder.root().resolve(SavedWorksheets.UNCHECKED), new byte[0]);

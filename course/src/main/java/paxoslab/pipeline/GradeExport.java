@@ -24,6 +24,7 @@ import paxoslab.course.people.Worksheet;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.CorrectedResults;
 import paxoslab.course.scores.Grade;
+import paxoslab.course.scores.PointChange;
 import paxoslab.course.scores.ScoreChange;
 import paxoslab.course.scores.ScoreHistory;
 import paxoslab.course.versions.LabOutcome;
@@ -44,6 +45,9 @@ import paxoslab.gradebook.MoodleGroups;
  *     adds to this folder's; empty to use the remembered ones
  */
 public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path> stages) {
+  private static final PointChange EXCUSED_ON_PLATFORM =
+      PointChange.excuse("Excused on the learning platform.", /* by= */ "");
+
   /** Exports one lab's grades, and logs how the scores have changed since the last export. */
   LabGrades writeLab(
       Course course,
@@ -73,7 +77,14 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     CanvasGroups canvasGroups = new CanvasGroups(people, lab.key());
     CorrectedResults.Checked changed =
         contents.changes(lab).check(withIdsFromRoster(outcome.grades(), roster), people, lab.key());
-    List<Grade> grades = changed.grades();
+    Set<Integer> excused = worksheets.excusedPeople(people);
+    List<Grade> grades =
+        changed.grades().stream()
+            .map(grade ->
+                excused.contains(grade.student().person()) && !grade.isExcused()
+                    ? grade.withChange(EXCUSED_ON_PLATFORM)
+                    : grade)
+            .toList();
     Set<Integer> deducted = new HashSet<>();
     UploadGuard guard = new UploadGuard(contents.writtenGrades, people, changed.confirmed());
     for (Worksheet sheet : sheets) {
@@ -166,14 +177,25 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
   }
 
   /** Adds up each student's labs. */
-  CourseBook buildCourseBook(Course course, List<LabGrades> labs, FolderContents contents) {
+  CourseBook buildCourseBook(
+      Course course,
+      List<LabGrades> labs,
+      FolderContents contents,
+      Map<String, LabWorksheets> sheets) {
     CoursePeople people = contents.facts.people;
+    Map<Integer, Set<String>> excuses = new HashMap<>();
+    sheets.forEach((lab, ofLab) ->
+        ofLab
+            .excusedPeople(people)
+            .forEach(person -> excuses.computeIfAbsent(person, key -> new HashSet<>()).add(lab)));
     Map<Integer, Map<String, Grade>> byPerson = new LinkedHashMap<>();
     Map<Integer, List<Hold>> holds = new HashMap<>();
     for (LabGrades lab : labs) {
       for (Student student : lab.outcome().heldWithoutGrade()) {
         byPerson.computeIfAbsent(student.person(), person -> new HashMap<>());
-        holds.put(student.person(), student.holds());
+        if (!excuses.getOrDefault(student.person(), Set.of()).contains(lab.lab().key())) {
+          holds.put(student.person(), student.holds());
+        }
       }
       for (Grade grade : lab.grades()) {
         byPerson
@@ -186,7 +208,9 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
       Map<String, Grade> byLab = byPerson.getOrDefault(student.person(), Map.of());
       rows.add(
           new CourseTotal.Row(
-              student.withHolds(holds.getOrDefault(student.person(), List.of())), byLab));
+              student.withHolds(holds.getOrDefault(student.person(), List.of())),
+              byLab,
+              excuses.getOrDefault(student.person(), Set.of())));
     }
     List<CourseTotal.Lab> columns = new ArrayList<>();
     for (CourseLab lab : course.labs()) {

@@ -185,10 +185,13 @@ public final class GradingPipeline implements Closeable {
         : delivery.students().stream().map(DownloadEntry::submission).toList();
   }
 
-  /** The labs that have a submission or a folder. */
+  /** The labs that have a submission, a manual change or a folder. */
   List<CourseLab> activeLabs() {
     return course.labs().stream()
-        .filter(lab -> lab.results().exists() || !contents.facts.submissions(lab.key()).isEmpty())
+        .filter(lab ->
+            lab.results().exists()
+                || !contents.changes(lab).rows().isEmpty()
+                || !contents.facts.submissions(lab.key()).isEmpty())
         .toList();
   }
 
@@ -295,7 +298,8 @@ public final class GradingPipeline implements Closeable {
     Map<SubmissionId, InspectedSubmission> notGraded = new LinkedHashMap<>(delivered);
     for (CourseLab lab : activeLabs()) {
       LabOutcome outcome =
-          holdOutdatedResults(lab, Objects.requireNonNull(outcomes.get(lab.key())));
+          GradesWithoutFiles.addTo(
+              holdOutdatedResults(lab, Objects.requireNonNull(outcomes.get(lab.key()))), lab);
       contents.store(lab).makeCurrent(outcome.counting());
       contents.store(lab).writeEarned(lab.rubric());
       allowUndo(lab, outcome);
@@ -309,7 +313,7 @@ public final class GradingPipeline implements Closeable {
     }
     listener.notGraded(List.copyOf(notGraded.values()));
     if (course.hasTotal()) {
-      CourseBook book = export.buildCourseBook(course, labs, contents);
+      CourseBook book = export.buildCourseBook(course, labs, contents, sheets);
       listener.totalWritten(book, book.write(), labs);
     } else {
       new StageSums(course, export.stages()).write(facts.people, labs, listener);
@@ -349,7 +353,7 @@ public final class GradingPipeline implements Closeable {
       List<Hold> holds = isAccepted ? List.of() : tests.hold(grade.result()).stream().toList();
       grades.add(grade.withHolds(holds));
     }
-    return new LabOutcome(outcome.roster(), grades, outcome.counting(), outcome.decisions());
+    return outcome.withGrades(grades);
   }
 
   @Override

@@ -3,6 +3,9 @@ package paxoslab.pipeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.LabAssignments;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.people.Worksheet.Platform;
@@ -45,6 +48,14 @@ public record LabWorksheets(List<Worksheet> sheets, List<Worksheet> ofOtherLabs)
     List<String> names = new ArrayList<>(lab.columnNames());
     Optional.ofNullable(assignments.columns().get(lab.key())).ifPresent(names::add);
     return gradebooks.stream().flatMap(sheet -> sheet.withColumnNamed(names).stream()).findFirst();
+  }
+
+  /** The people whom one of the tables excuses. */
+  Set<Integer> excusedPeople(CoursePeople people) {
+    return sheets.stream()
+        .flatMap(sheet -> sheet.excusedStudents().stream())
+        .map(people::findPerson)
+        .collect(Collectors.toSet());
   }
 
   /** Lists a gradebook's columns, and says how to make one of them a lab's. */

@@ -47,7 +47,7 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
       int person = grade.student().person();
       Cell cell = cells.get(person);
       List<Hold> holds = List.of();
-      if (cell != null && grade.isFinal()) {
+      if (cell != null && grade.isFinal() && !grade.isExcused()) {
         String own = cellFor(sheet, grade);
         boolean isLower =
             Worksheet.number(cell.grade)
@@ -128,7 +128,9 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
           .forEach(grade -> unchanged.add(grade.student().person()));
     }
     Map<String, List<Grade>> byUpload =
-        grades.stream().collect(Collectors.groupingBy(grade -> grade.student().replyTo()));
+        grades.stream()
+            .filter(grade -> !grade.isExcused())
+            .collect(Collectors.groupingBy(grade -> grade.student().replyTo()));
     byUpload.remove("");
     byUpload
         .values()

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -25,7 +26,7 @@ class CourseBookTest {
   private static CourseTotal.Row row(String name, String id) {
     Student student = Student.undated(id, name, "", id, "", "", "");
     Grade grade = Grade.of(Graded.result(id), student, Graded.rubric(Hints.FULL), List.of());
-    return new CourseTotal.Row(student, Map.of("A", grade));
+    return new CourseTotal.Row(student, Map.of("A", grade), Set.of());
   }
 
   private void write(CourseTotal.Row... rows) throws IOException {

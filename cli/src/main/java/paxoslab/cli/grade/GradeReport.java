@@ -71,6 +71,9 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
       warnings.print();
     }
     warnings.warnAboutWithheldRows();
+    if (lab.lab().isChosen()) {
+      warnings.warnAboutExcuses();
+    }
     for (ResultFolder backup : lab.backups()) {
       String folder = surroundings.named(backup.root());
       if (!backup.names().isEmpty()) {

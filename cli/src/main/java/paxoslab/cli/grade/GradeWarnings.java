@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.Student;
 import paxoslab.course.people.Worksheet;
@@ -24,7 +25,8 @@ record GradeWarnings(Surroundings surroundings, LabGrades lab) {
   void print() {
     warnAboutAnonymous();
     // The list of open grades has the others.
-    List<Grade> grades = lab.grades().stream().filter(Grade::isFinal).toList();
+    List<Grade> grades =
+        lab.grades().stream().filter(grade -> grade.isFinal() && !grade.isExcused()).toList();
     warnAboutMissingIds(
         Platform.CANVAS,
         "id, sis_id or login",
@@ -34,6 +36,26 @@ record GradeWarnings(Surroundings surroundings, LabGrades lab) {
     for (Worksheet sheet : lab.book().worksheets()) {
       warnAboutMissingRows(sheet, grades);
       warnAboutCappedBonus(sheet, grades);
+    }
+  }
+
+  /** No upload can excuse a student, and the platform's total would count the lab. */
+  void warnAboutExcuses() {
+    for (Worksheet sheet : lab.book().worksheets()) {
+      Set<String> excusedThere =
+          sheet.excusedStudents().stream().map(Student::id).collect(Collectors.toSet());
+      List<String> names =
+          lab.grades().stream()
+              .filter(grade -> grade.isExcused() && !excusedThere.contains(grade.student().id()))
+              .map(grade -> grade.student().name())
+              .toList();
+      if (!names.isEmpty()) {
+        warn(
+            "%s: make sure that %s excuses these students too: %s",
+            lab.lab().title(),
+            sheet.platform().title(),
+            PrintableNames.sanitize(String.join("; ", names)));
+      }
     }
   }
 
@@ -49,6 +71,7 @@ record GradeWarnings(Surroundings surroundings, LabGrades lab) {
   void warnAboutMissingSubmissions() {
     Set<Integer> haveSubmitted = new HashSet<>();
     lab.outcome().decisions().forEach(decision -> haveSubmitted.add(decision.student().person()));
+    lab.grades().forEach(grade -> haveSubmitted.add(grade.student().person()));
     List<String> missing =
         lab.outcome().roster().students().stream()
             .filter(

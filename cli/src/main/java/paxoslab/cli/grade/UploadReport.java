@@ -67,7 +67,7 @@ record UploadReport(Surroundings surroundings, List<LabGrades> labs) {
   /** A line for each upload that a lab with grades should have, but that wasn't written. */
   List<String> missingUploads() {
     List<String> lines = new ArrayList<>();
-    for (LabGrades lab : labs.stream().filter(each -> !each.grades().isEmpty()).toList()) {
+    for (LabGrades lab : labs.stream().filter(UploadReport::hasWork).toList()) {
       String title = lab.lab().title();
       for (Worksheet other : lab.worksheets().ofOtherLabs()) {
         lines.add(
@@ -86,6 +86,11 @@ record UploadReport(Surroundings surroundings, List<LabGrades> labs) {
       }
     }
     return lines;
+  }
+
+  /** False for a lab that has only excuses so far. */
+  private static boolean hasWork(LabGrades lab) {
+    return !lab.outcome().counting().isEmpty() || !lab.grades().stream().allMatch(Grade::isExcused);
   }
 
   private static String whyEmpty(LabGrades lab) {

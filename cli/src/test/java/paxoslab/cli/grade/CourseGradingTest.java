@@ -321,22 +321,6 @@ class CourseGradingTest {
   }
 
   @Test
-  void studentWithoutASubmissionGetsPointsThroughAnEmptyFolder() throws IOException {
-    removePenalty();
-    HandedIn.store(root.resolve("in"), "ada");
-    roster("ada,Ada Lee,ada@x,\n,Bob Roe,bob@x,\n");
-    lab.run("grade", "--in", "in", "--roster", "roster.csv", "--out", "r");
-    Files.writeString(
-        root.resolve("r/labs/A/changes.csv"), "student,points,reason\nbob@x,5,A talk\n");
-    assertThat(lab.run("grade", "--in", "in", "--out", "r")).isEqualTo(2);
-    Files.createDirectories(root.resolve("Bob Roe"));
-
-    lab.run("grade", "Bob Roe", "--lab", "A", "--out", "r");
-
-    assertThat(text("r/grades.csv")).contains("Bob Roe,bob@x,20,,20\n");
-  }
-
-  @Test
   void staffChooseWhichOfTwoSubmissionsOfAStudentCounts() throws IOException {
     removePenalty();
     HandedIn.correct(root.resolve("in"), "first");

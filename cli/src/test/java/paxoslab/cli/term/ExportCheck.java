@@ -78,7 +78,7 @@ final class ExportCheck {
   private void checkLab(int lab) throws IOException {
     Path folder = results.labFolder(results.folder, lab);
     List<CSVRecord> rows = new ArrayList<>(ModelledResults.read(folder.resolve("grades.csv")));
-    rows.removeIf(row -> row.get("score").isEmpty());
+    rows.removeIf(row -> !ModelledResults.isNumber(ModelledResults.scoreIn(row)));
     assertThat(IntStream.range(0, results.term.people.count))
         .as("students with a score in lab " + lab)
         .filteredOn(student -> ModelledResults.isNumber(results.expected(student, lab)))
@@ -112,7 +112,9 @@ final class ExportCheck {
       IntStream.range(0, results.labCount).forEach(lab -> cells.add(results.expected(who, lab)));
       cells.add(total);
       cells.replaceAll(score -> score.replace(ModelledResults.NONE, ""));
-      boolean hasFiles = results.models.stream().anyMatch(model -> model.upload(who).isPresent());
+      boolean hasFiles =
+          results.models.stream()
+              .anyMatch(model -> model.upload(who).isPresent() || model.isExcused(who));
       Optional<CSVRecord> own =
           left.stream()
               .filter(row ->
@@ -122,7 +124,9 @@ final class ExportCheck {
       own.ifPresent(left::remove);
       if (hasFiles) {
         assertThat(own).as("a row of student %d with %s", who, cells).isPresent();
-        if (isAllPublished() && ModelledResults.isNumber(total)) {
+        if (isAllPublished()
+            && ModelledResults.isNumber(total)
+            && !cells.contains(ModelledResults.EXCUSED)) {
           checkPages(own.orElseThrow().get(0), cells);
         }
       } else if (platform == TermPlatform.REPOSITORIES

@@ -9,8 +9,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.term.TermDownload.Upload;
 
@@ -59,7 +61,7 @@ final class GradeModel {
     boolean hasKnownAuthors;
     @Nullable Instant downloadedTime;
     @Nullable Instant correctedTime;
-    boolean isDatedByStar;
+    @Nullable Instant starTime;
     boolean isOverruled;
 
     /** True if another submission of its author came in the same download. */
@@ -72,7 +74,10 @@ final class GradeModel {
     }
 
     @Nullable Instant time() {
-      return correctedTime == null ? downloadedTime : correctedTime;
+      return Stream.of(correctedTime, starTime, downloadedTime)
+          .filter(Objects::nonNull)
+          .findFirst()
+          .orElse(null);
     }
   }
 
@@ -91,6 +96,7 @@ final class GradeModel {
   private final Map<String, Set<Integer>> correctedTeams = new HashMap<>();
   private final Map<Integer, PersonalDates> dates = new HashMap<>();
   private final List<Appeal> appeals = new ArrayList<>();
+  private final Set<Integer> excused = new HashSet<>();
   private boolean knowsCanvasGroups;
 
   GradeModel(TermCourse course, TermPlatform platform, int lab, int assignment) {
@@ -185,7 +191,6 @@ final class GradeModel {
   void correctTime(int student, Instant time) {
     Version version = counting(student).orElseThrow();
     version.correctedTime = time;
-    version.isDatedByStar = false;
   }
 
   void withdrawTimes(int student) {
@@ -204,17 +209,12 @@ final class GradeModel {
         undated.add(version);
       }
     }
-    for (Version version : undated) {
-      version.correctedTime = time;
-      version.isDatedByStar = true;
-    }
+    undated.forEach(version -> version.starTime = time);
   }
 
   /** The row {@code *,}. */
   void withdrawStar() {
-    versions.stream()
-        .filter(version -> version.isDatedByStar)
-        .forEach(version -> version.correctedTime = null);
+    versions.forEach(version -> version.starTime = null);
   }
 
   /** Takes a time from a Moodle worksheet that comes without files; true if it was missing. */
@@ -230,6 +230,15 @@ final class GradeModel {
 
   void appeal(int student, int points) {
     appeals.add(new Appeal(student, points, result(student)));
+  }
+
+  /** A row with {@code excused}, which needs no files. */
+  void excuse(int student) {
+    excused.add(student);
+  }
+
+  boolean isExcused(int student) {
+    return excused.contains(student);
   }
 
   void confirmAppeals() {
@@ -270,11 +279,14 @@ final class GradeModel {
   Set<Hold> holds(int student) {
     Set<Hold> holds = ownHolds(student);
     Version version = counting(student).orElse(null);
-    if (holds.isEmpty()
+    if (isExcused(student)) {
+      holds.retainAll(Set.of(Hold.UNKNOWN_AUTHORS));
+    } else if (holds.isEmpty()
         && version != null
         && platform == TermPlatform.CANVAS
         && version.upload.isTeam()
         && version.authors.stream()
+            .filter(partner -> !isExcused(partner))
             .anyMatch(
                 partner -> !ownHolds(partner).isEmpty() || points(partner) != points(student))) {
       holds.add(Hold.UNEQUAL_CANVAS_GROUP);
@@ -318,7 +330,8 @@ final class GradeModel {
     if (version.time() == null) {
       holds.add(Hold.NO_TIME);
     }
-    boolean hasPlatformsTime = version.correctedTime == null && version.downloadedTime != null;
+    boolean hasPlatformsTime =
+        version.correctedTime == null && version.starTime == null && version.downloadedTime != null;
     if (!course.hasZone
         && platform.hasLocalTimes()
         && (hasPlatformsTime || own.hasPlatformsDeadline())) {

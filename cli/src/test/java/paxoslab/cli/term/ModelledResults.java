@@ -3,9 +3,12 @@ package paxoslab.cli.term;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -26,6 +29,7 @@ final class ModelledResults {
   static final String NONE = "none";
 
   static final String OPEN = "open";
+  static final String EXCUSED = "excused";
 
   final TermFiles term;
   final TermCourse course;
@@ -89,7 +93,9 @@ final class ModelledResults {
 
   String expected(int student, int lab) {
     GradeModel model = models.get(lab);
-    if (model.upload(student).isEmpty()) {
+    if (model.isExcused(student) && model.holds(student).isEmpty()) {
+      return EXCUSED;
+    } else if (model.upload(student).isEmpty()) {
       return NONE;
     }
     return model.holds(student).isEmpty() ? String.valueOf(model.points(student)) : OPEN;
@@ -139,25 +145,35 @@ final class ModelledResults {
   }
 
   String score(int student, int lab) throws IOException {
-    return row(folder, student, lab)
-        .map(row -> row.get("score").isEmpty() ? OPEN : row.get("score"))
-        .orElse(NONE);
+    return row(folder, student, lab).map(ModelledResults::scoreIn).orElse(NONE);
   }
 
-  static String sum(List<String> scores) {
-    if (scores.contains(OPEN)) {
+  static String scoreIn(CSVRecord row) {
+    if (row.get("score").isEmpty()) {
       return OPEN;
     }
-    return scores.stream()
-        .filter(ModelledResults::isNumber)
-        .map(Integer::valueOf)
-        .reduce(Integer::sum)
-        .map(String::valueOf)
-        .orElse(NONE);
+    return row.get("status").equals(EXCUSED) ? EXCUSED : row.get("score");
+  }
+
+  /** Adds up labs of equal weight. Those that are excused give their weight to the others. */
+  static String sum(List<String> scores) {
+    int counting = scores.size() - Collections.frequency(scores, EXCUSED);
+    if (scores.contains(OPEN)) {
+      return OPEN;
+    } else if (counting == 0) {
+      return EXCUSED;
+    } else if (scores.stream().allMatch(NONE::equals)) {
+      return NONE;
+    }
+    long sum = scores.stream().filter(ModelledResults::isNumber).mapToLong(Long::parseLong).sum();
+    return BigDecimal.valueOf(sum * scores.size())
+        .divide(BigDecimal.valueOf(counting), 2, RoundingMode.HALF_UP)
+        .stripTrailingZeros()
+        .toPlainString();
   }
 
   static boolean isNumber(String score) {
-    return !score.equals(OPEN) && !score.equals(NONE);
+    return !List.of(OPEN, NONE, EXCUSED).contains(score);
   }
 
   Optional<CSVRecord> row(Path top, int student, int lab) throws IOException {
@@ -169,7 +185,7 @@ final class ModelledResults {
               && !term.studentsByKey.get(row.get("submission")).contains(student));
     }
     // Each of two submissions in one download has a row, until the staff choose.
-    if (rows.stream().anyMatch(row -> !row.get("score").isEmpty())) {
+    if (rows.stream().anyMatch(row -> isNumber(scoreIn(row)))) {
       assertThat(rows).as("the rows of student %d in lab %d", student, lab).hasSize(1);
     }
     return rows.stream().findFirst();

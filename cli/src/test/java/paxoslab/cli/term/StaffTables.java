@@ -203,7 +203,7 @@ final class StaffTables {
     String name = term.platform.folder(submission);
     if (term.platform == TermPlatform.MOODLE && submission.upload().isTeam()) {
       if (!model.authors(name).isEmpty()) {
-        addChange(results.folder, name, APPEAL);
+        addChange(results.folder, name, "+" + APPEAL);
         model.authors(name).forEach(author -> model.appeal(author, APPEAL));
       }
     } else if (model.upload(student.who()).isPresent()
@@ -211,6 +211,15 @@ final class StaffTables {
       appeal(results.folder, student);
     }
     console.check(results, "");
+  }
+
+  /** Excuses a student, who needn't have submitted anything. */
+  void excuse(Line student) throws IOException {
+    if (!term.people.mayBeAsked(student.who(), term.platform) && term.platform.hasTables()) {
+      addChange(results.folder, student.name(), ModelledResults.EXCUSED);
+      model.excuse(student.who());
+      console.check(results, "");
+    }
   }
 
   /** Adds a row to the changes in the results, or in a part. */
@@ -222,7 +231,12 @@ final class StaffTables {
   void equalize(Line student) throws IOException {
     List<Integer> team = model.upload(student.who()).orElseThrow().authors();
     int gap =
-        team.stream().mapToInt(model::points).max().orElseThrow() - model.points(student.who());
+        team.stream()
+                .filter(who -> !model.isExcused(who))
+                .mapToInt(model::points)
+                .max()
+                .orElseThrow()
+            - model.points(student.who());
     if (gap > 0) {
       appeal(results.folder, student, gap);
       console.check(results, "");
@@ -235,12 +249,12 @@ final class StaffTables {
         term.people.hasNamesake(student.who())
             ? term.platform.identifier(student).getValue()
             : student.name(),
-        points);
+        "+" + points);
     model.appeal(student.who(), points);
   }
 
-  private void addChange(Path top, String name, int points) throws IOException {
-    String row = "%s,+%d,Appeal %d,Ray".formatted(name, points, console.commands.size());
+  private void addChange(Path top, String name, String points) throws IOException {
+    String row = "%s,%s,Appeal %d,Ray".formatted(name, points, console.commands.size());
     console.commands.add("# " + term.root.relativize(changes(top)) + ": " + row);
     Files.writeString(changes(top), row + "\n", StandardOpenOption.APPEND);
   }

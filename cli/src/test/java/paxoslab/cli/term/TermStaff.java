@@ -50,7 +50,7 @@ final class TermStaff {
     Delivered submission = pick(download.ownSubmissions());
     Line student = pick(submission.members());
     StaffTables tables = tables(download);
-    switch (random.nextInt(18)) {
+    switch (random.nextInt(19)) {
       case 0 -> mistakes.giveBadOption(results.folder);
       case 1 -> mistakes.leaveSomethingUnstated(download, student);
       case 2 -> gradeUnderWrongLab(download);
@@ -63,6 +63,7 @@ final class TermStaff {
       case 12 -> regrade(download, submission);
       case 13 -> publish(download);
       case 14 -> giveDatesBeforeFiles(pick(results.downloads));
+      case 16 -> tables.excuse(pick(download.sheet().lines()));
       case 15 -> {
         if (platform.isPlain()) {
           gradeOne(download, submission);

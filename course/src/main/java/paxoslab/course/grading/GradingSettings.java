@@ -137,9 +137,13 @@ public record GradingSettings(
         leftOut.stream().map(LeftOut::toString).toList(),
         null,
         0,
-        parts().stream().map(GradingSettings::notRun).toList(),
+        partsNotRun(),
         List.of(),
         /* leftOutTests= */ null);
+  }
+
+  public List<GradeResult.PartResult> partsNotRun() {
+    return parts().stream().map(GradingSettings::notRun).toList();
   }
 
   static GradeResult.PartResult notRun(PartPlan plan) {

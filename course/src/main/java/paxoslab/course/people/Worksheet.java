@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
@@ -209,9 +210,20 @@ public record Worksheet(
     return grades;
   }
 
-  /** True for Canvas's marks of a student who is excused, or to whom the work isn't assigned. */
+  /**
+   * True for Canvas's marks of a student who is excused, or to whom the work isn't assigned. Moodle
+   * exports none, but the staff may have typed one.
+   */
   public boolean isExcuse(String grade) {
-    return !isFromMoodle() && (grade.equalsIgnoreCase("EX") || grade.equals("N/A"));
+    return Stream.of("EX", "excused", "N/A").anyMatch(grade::equalsIgnoreCase);
+  }
+
+  /** The students whose grade is an excuse. */
+  public List<Student> excusedStudents() {
+    Map<String, String> grades = isChecked ? grades() : Map.of();
+    return people().stream()
+        .filter(student -> isExcuse(grades.getOrDefault(student.id(), "")))
+        .toList();
   }
 
   /** Reads a number in any locale. Canvas groups thousands, and always writes decimals. */

@@ -94,7 +94,7 @@ public final class ChangesFile {
       }
       existing.ifPresent(unmatched::remove);
       if (existing.isPresent()
-          && existing.get().change().points().compareTo(row.change().points()) != 0) {
+          && !existing.get().change().signedPoints().equals(row.change().signedPoints())) {
         conflicting.add(row);
       }
     }
@@ -136,11 +136,17 @@ public final class ChangesFile {
     String typedPoints = table.cell(row, "points");
     String reason = table.cell(row, "reason");
     String points = typedPoints.replace(',', '.').replace('\u2212', '-');
-    if (!points.matches("[+-]?\\d{1,6}(\\.\\d{1,2})?")) {
+    boolean isExcuse = points.equalsIgnoreCase(PointChange.EXCUSED);
+    if (!isExcuse && !points.matches("[+-]?\\d{1,6}(\\.\\d{1,2})?")) {
       throw new CourseException(
-          location + "points is '" + typedPoints + "'; write the difference, such as +15 or -2.5");
+          location
+              + "points is '"
+              + typedPoints
+              + "'; write the difference, such as +15 or -2.5, or excused");
     } else if (reason.isEmpty()) {
       throw new CourseException(location + "no reason; the student will read it");
+    } else if (isExcuse) {
+      return PointChange.excuse(reason, table.cell(row, "by"));
     } else if (reason.matches("\\d+") && !points.contains(".")) {
       // An unquoted "-2,5" spills into the reason. If "by" was left out, the row isn't too long.
       throw new CourseException(

@@ -46,7 +46,10 @@ public final class CorrectedResults {
   /** The file that lets the rows of a folder keep their likeliest reading, by its path. */
   public static Map<Path, byte[]> acceptAmbiguousRows(ResultFolder folder) throws IOException {
     CorrectedResults record = new CorrectedResults(folder);
-    new ChangesFile(folder).rows().forEach(row -> record.saved.mayBeAmbiguous.add(row.key()));
+    new ChangesFile(folder)
+        .rows().stream()
+            .filter(row -> record.has(row) || !Files.exists(record.file.path()))
+            .forEach(row -> record.saved.mayBeAmbiguous.add(row.key()));
     return record.saved.mayBeAmbiguous.isEmpty()
         ? Map.of()
         : Map.of(record.file.path(), record.file.bytes(record.saved));

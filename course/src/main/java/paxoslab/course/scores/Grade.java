@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Hold;
 import paxoslab.course.Student;
@@ -39,6 +40,13 @@ public record Grade(
     int daysLate,
     BigDecimal pointsAfterPenalty,
     List<PointChange> changes) {
+  public Grade {
+    // Points that don't count need no decision.
+    if (changes.stream().anyMatch(PointChange::isExcuse)) {
+      student = student.withOnlyHoldsAboutIdentity();
+    }
+  }
+
   public static Grade of(
       GradeResult result, Student student, CourseRubric rubric, List<PointChange> changes) {
     Instant due = student.effectiveDue(rubric.due());
@@ -64,6 +72,16 @@ public record Grade(
 
   public Grade withHolds(List<Hold> added) {
     return withStudent(student.withHolds(added));
+  }
+
+  public Grade withChange(PointChange added) {
+    List<PointChange> all = Stream.concat(changes.stream(), Stream.of(added)).toList();
+    return new Grade(result, safety, student, due, daysLate, pointsAfterPenalty, all);
+  }
+
+  /** True if the lab doesn't count for the student, so that no upload or total has the score. */
+  public boolean isExcused() {
+    return changes.stream().anyMatch(PointChange::isExcuse);
   }
 
   /** Those of the grades that share this one's result. */
@@ -136,9 +154,14 @@ public record Grade(
     return score().toPlainString();
   }
 
-  /** The score, or this text while the grade is open. */
+  /** The score, or this text while the grade is open. An excuse without files has no score. */
   public String scoreOr(String open) {
-    return isFinal() ? scoreText() : open;
+    if (!isFinal()) {
+      return open;
+    }
+    return isExcused() && result.status() == GradeResult.Status.NOT_SUBMITTED
+        ? PointChange.EXCUSED
+        : scoreText();
   }
 
   public int partsPassed() {
@@ -149,7 +172,10 @@ public record Grade(
   public static List<Grade> distinctFinal(List<Grade> all) {
     Set<List<String>> seen = new HashSet<>();
     return all.stream()
-        .filter(grade -> grade.isFinal() && seen.add(List.of(grade.name(), grade.scoreText())))
+        .filter(grade ->
+            grade.isFinal()
+                && !grade.isExcused()
+                && seen.add(List.of(grade.name(), grade.scoreText())))
         .toList();
   }
 
@@ -205,6 +231,7 @@ public record Grade(
     return switch (result.status()) {
       case NEEDS_A_LOOK -> "needs a look: " + reason + suffix;
       case REFUSED -> "could not be used: " + reason + suffix;
+      case NOT_SUBMITTED -> "nothing was submitted" + suffix;
       case CRASHED -> "the grading failed; ask the staff" + suffix;
       case OUT_OF_TIME -> "ran out of time: " + reason + suffix;
       case GRADED -> Sentence.of(result.headline()).text() + suffix;

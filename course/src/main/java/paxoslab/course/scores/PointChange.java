@@ -2,7 +2,7 @@ package paxoslab.course.scores;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,8 +26,19 @@ import paxoslab.course.people.SubmissionIndex;
  * @param points the difference, with at most two decimals
  * @param reason the reason, shown to the student
  * @param by who made the change; may be empty
+ * @param isExcuse true if the lab doesn't count for the student; the points are then 0
  */
-public record PointChange(BigDecimal points, String reason, String by) {
+public record PointChange(BigDecimal points, String reason, String by, boolean isExcuse) {
+  /** What an excuse has in place of points. */
+  public static final String EXCUSED = "excused";
+
+  public PointChange(BigDecimal points, String reason, String by) {
+    this(points, reason, by, /* isExcuse= */ false);
+  }
+
+  public static PointChange excuse(String reason, String by) {
+    return new PointChange(BigDecimal.ZERO, reason, by, /* isExcuse= */ true);
+  }
 
   /**
    * Separates a result's name from a number, as in {@code team7~2}. A team has a second result if
@@ -54,8 +65,11 @@ public record PointChange(BigDecimal points, String reason, String by) {
     }
   }
 
-  /** The difference with its sign, such as {@code +15} or {@code −2.5}. */
+  /** The difference with its sign, such as {@code +15} or {@code −2.5}, or {@link #EXCUSED}. */
   public String signedPoints() {
+    if (isExcuse) {
+      return EXCUSED;
+    }
     String plain = points.abs().stripTrailingZeros().toPlainString();
     return (points.signum() < 0 ? "\u2212" : "+") + plain;
   }
@@ -63,13 +77,13 @@ public record PointChange(BigDecimal points, String reason, String by) {
   /**
    * Finds the students whom the rows name.
    *
-   * @param roster the lab's students, each with the name of their result
+   * @param roster the course's students, each with the name of their result in this lab, if any
    * @param lab the lab's name in the list of people
    * @return the changes of each student in the roster who has any
    */
   public static Map<Student, List<PointChange>> byStudent(
       List<Row> rows, List<Student> roster, CoursePeople people, String lab) {
-    Map<Student, List<PointChange>> changes = new HashMap<>();
+    Map<Student, List<PointChange>> changes = new LinkedHashMap<>();
     for (Row row : rows) {
       for (Student student : findStudents(row, roster, people, lab)) {
         changes.computeIfAbsent(student, key -> new ArrayList<>()).add(row.change);
@@ -84,16 +98,22 @@ public record PointChange(BigDecimal points, String reason, String by) {
     String reference = row.student;
     String location = row.location + ": ";
     Set<Integer> team = people.submissions().authorPeople(lab, reference);
-    Set<Integer> namedPeople = people.findByNameOrId(reference);
+    Set<Integer> namedPeople = namedPeople(reference, people);
     Readings readings = Readings.of(reference, roster, people, lab);
+    // A student without a result is a reading too.
+    List<Student> named =
+        roster.stream().filter(student -> namedPeople.contains(student.person())).toList();
     List<Student> found = readings.likeliest();
-    if (found.isEmpty() && !people.mixedUp().includes(lab, reference)) {
+    boolean mayMeanStudentWithoutFiles =
+        found.isEmpty() || (readings.authors().isEmpty() && !row.mayBeAmbiguous);
+    if (people.mixedUp().includes(lab, reference) && found.isEmpty()) {
+      return found;
+    } else if (mayMeanStudentWithoutFiles && !named.isEmpty()) {
+      found = named;
+    } else if (found.isEmpty()) {
       throw new CourseException(
-          location
-              + (namedPeople.isEmpty()
-                      ? "there is no submission or student %s; write a name, an address or a login"
-                      : "%s has handed in nothing that counts; delete the row, or to give points anyway, grade an empty folder with their name")
-                  .formatted(reference));
+          "%sthere is no submission or student %s; write a name, an address or a login"
+              .formatted(location, reference));
     }
     // Students with an unclear identity have no grade yet, so they must not cause an error that
     // blocks everyone else.
@@ -108,9 +128,6 @@ public record PointChange(BigDecimal points, String reason, String by) {
           "%s%s may be %s; write an id or address that is unique"
               .formatted(location, reference, names(found, " or ")));
     }
-    // A student without a result is a reading too.
-    List<Student> named =
-        roster.stream().filter(student -> namedPeople.contains(student.person())).toList();
     List<Student> authors = readings.authors();
     boolean hasTwoReadings =
         !named.isEmpty() && !authors.isEmpty() && !people(named).equals(people(authors));
@@ -120,6 +137,19 @@ public record PointChange(BigDecimal points, String reason, String by) {
               .formatted(location, reference, names(named, " or "), names(authors, " and ")));
     }
     return found;
+  }
+
+  /** Without a roster, a student is known only by the name of their submissions. */
+  private static Set<Integer> namedPeople(String reference, CoursePeople people) {
+    Set<Integer> named = people.findByNameOrId(reference);
+    if (named.isEmpty()) {
+      people.submissions().all().stream()
+          .filter(submission -> submission.name().equals(reference))
+          .flatMap(submission -> people.peopleOf(submission.authors()).stream())
+          .filter(person -> people.student(person).namesOnlySubmission())
+          .forEach(named::add);
+    }
+    return named;
   }
 
   private static boolean isInDoubt(Student student) {

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import paxoslab.course.Hold;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
@@ -173,10 +174,18 @@ public final class GradeCalculator {
   }
 
   private LabOutcome outcome(List<PointChange.Row> changeRows) {
-    Roster roster = roster();
+    HeldGrades held = new HeldGrades(facts, lab, choices);
+    Roster roster = roster(held);
     List<VersionDecision> decisions = decisions();
     List<Student> students = new ArrayList<>(roster.students());
-    students.addAll(withoutResult());
+    for (Student waiting : withoutResult()) {
+      students.removeIf(listed -> listed.person() == waiting.person());
+      students.add(waiting);
+    }
+    Set<Integer> absent = new LinkedHashSet<>();
+    people.submissions().all().forEach(other -> absent.addAll(people.peopleOf(other.authors())));
+    students.forEach(student -> absent.remove(student.person()));
+    absent.forEach(person -> students.add(withResultName(people.student(person), "")));
     Map<Student, List<PointChange>> changes =
         PointChange.byStudent(changeRows, students, people, lab);
     Map<String, SubmissionId> filesByResultName = new TreeMap<>();
@@ -189,16 +198,38 @@ public final class GradeCalculator {
             Grade.of(result, student, facts.rubric(lab), changes.getOrDefault(student, List.of())));
       }
     });
-    return new LabOutcome(roster, grades, filesByResultName, decisions);
+    Map<Student, List<PointChange>> withoutFiles = withoutFiles(changes, held);
+    List<Student> all = new ArrayList<>(roster.students());
+    withoutFiles.keySet().stream()
+        .filter(student ->
+            roster.students().stream().noneMatch(row -> row.person() == student.person()))
+        .forEach(all::add);
+    return new LabOutcome(new Roster(all), grades, filesByResultName, decisions, withoutFiles);
+  }
+
+  /** The changes of the students without a result. Points wait for one that is still to come. */
+  private Map<Student, List<PointChange>> withoutFiles(
+      Map<Student, List<PointChange>> changes, HeldGrades held) {
+    Set<Integer> waiting =
+        withoutResult().stream().map(Student::person).collect(Collectors.toSet());
+    Map<Student, List<PointChange>> withoutFiles = new LinkedHashMap<>();
+    changes.forEach((student, own) -> {
+      VersionChoice choice = choices.get(student.person());
+      if ((choice == null || choice.counting.isEmpty())
+          && (!waiting.contains(student.person())
+              || own.stream().anyMatch(PointChange::isExcuse))) {
+        withoutFiles.put(withResultName(held.withoutFiles(student.person()), ""), own);
+      }
+    });
+    return withoutFiles;
   }
 
   /**
    * The class list, followed by everyone else who has a result or a hold. A row's submission is the
    * name of its result, or empty if there is none.
    */
-  private Roster roster() {
+  private Roster roster(HeldGrades held) {
     Set<Integer> classList = people.peopleOnClassList();
-    HeldGrades held = new HeldGrades(facts, lab, choices);
     List<Student> listed = new ArrayList<>();
     List<Student> unlisted = new ArrayList<>();
     choices.forEach((person, choice) -> {

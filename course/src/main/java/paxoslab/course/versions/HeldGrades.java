@@ -79,6 +79,15 @@ final class HeldGrades {
     return student.withHolds(holds);
   }
 
+  /** A person who gets a grade without files, which is wrong if some here turn out to be theirs. */
+  Student withoutFiles(int person) {
+    List<Hold> holds = new ArrayList<>(doubts.getOrDefault(person, List.of()));
+    if (hasUnknownAuthors) {
+      holds.add(new Hold(Reason.MAY_BE_AUTHOR));
+    }
+    return dates.withDates(person, /* version= */ null).withHolds(holds);
+  }
+
   private Optional<Hold> unknownAuthors(Student student, SubmittedVersion version) {
     if (version.isExempt || student.isAnonymous() || doubts.containsKey(student.person())) {
       return Optional.empty();

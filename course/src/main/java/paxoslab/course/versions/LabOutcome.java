@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import paxoslab.course.Student;
 import paxoslab.course.people.Roster;
 import paxoslab.course.scores.Grade;
+import paxoslab.course.scores.PointChange;
 
 /**
  * One lab's grades, and the decisions behind them.
@@ -14,12 +15,17 @@ import paxoslab.course.scores.Grade;
  * @param roster the class list, followed by all others who have a result or a hold
  * @param grades sorted by the names of their results
  * @param counting the files that count for somebody, by the name of their result
+ * @param changesWithoutFiles the manual changes of the students who have no result
  */
 public record LabOutcome(
     Roster roster,
     List<Grade> grades,
     Map<String, SubmissionId> counting,
-    List<VersionDecision> decisions) {
+    List<VersionDecision> decisions,
+    Map<Student, List<PointChange>> changesWithoutFiles) {
+  public LabOutcome withGrades(List<Grade> newGrades) {
+    return new LabOutcome(roster, newGrades, counting, decisions, changesWithoutFiles);
+  }
 
   public List<VersionDecision> decisions(VersionVerdict verdict) {
     return decisions.stream().filter(decision -> decision.verdict() == verdict).toList();
@@ -60,6 +66,8 @@ public record LabOutcome(
   public List<Student> heldWithoutGrade() {
     return roster.students().stream()
         .filter(student -> student.submission().isEmpty() && !student.holds().isEmpty())
+        .filter(student ->
+            grades.stream().noneMatch(grade -> grade.student().person() == student.person()))
         .toList();
   }
 }

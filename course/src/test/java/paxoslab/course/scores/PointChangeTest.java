@@ -67,7 +67,8 @@ class PointChangeTest {
     "Ann Archer, ann@x",
     "ALEE, ann@x",
     "Jane@x, jane@x",
-    "doe-1, jd@x"
+    "doe-1, jd@x",
+    "Cy Young, cy@x"
   })
   void changeIsForAStudentOrForAllWhoShareASubmission(String student, String meant)
       throws IOException {
@@ -85,8 +86,8 @@ class PointChangeTest {
           .hasMessageContaining(
               "changes.csv:2: " + both + " may be Jane Doe (jd@x) or Jane Doe (jane@x)");
     }
-    assertThatThrownBy(() -> changes("Cy Young"))
-        .hasMessageContaining("Cy Young has handed in nothing");
+    assertThatThrownBy(() -> changes(ROSTER + ",Bob Roe,roe@x,\n", "Bob Roe;1;talked\n"))
+        .hasMessageContainingAll("bob@x", "roe@x");
     assertThatThrownBy(() -> changes("Mary-Alee"))
         .hasMessageContaining("there is no submission or student Mary-Alee");
   }
