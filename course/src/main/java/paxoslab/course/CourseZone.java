@@ -18,8 +18,8 @@ import paxoslab.os.RegionalSettings;
 
 /**
  * The course's time zone, used for the zoneless times that learning platforms write. If the rubric
- * names no zone, a time gets the offset of the nearest due date, so that every machine reads it the
- * same way.
+ * names no zone, such a time is stored as it was written and holds its grade, and pages show times
+ * with the offset of the nearest due date.
  *
  * @param zoneId the zone in the rubric, or null
  * @param dueDates all of the course's due dates, with the offsets that the rubric gives them
@@ -38,6 +38,17 @@ public record CourseZone(@Nullable ZoneId zoneId, List<OffsetDateTime> dueDates)
   public boolean isDueDate(Instant moment) {
     return dueDates.stream()
         .anyMatch(due -> due.toInstant().truncatedTo(ChronoUnit.MINUTES).equals(moment));
+  }
+
+  /** Says what to write instead of a deadline whose offset the zone doesn't have at that time. */
+  public Optional<String> describeContradiction(OffsetDateTime due) {
+    if (zoneId == null || zoneId.getRules().isValidOffset(due.toLocalDateTime(), due.getOffset())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "that offset contradicts the zone %s; write %s for that time of day, or %s for that moment"
+            .formatted(
+                zoneId, due.toLocalDateTime(), due.atZoneSameInstant(zoneId).toLocalDateTime()));
   }
 
   /** Converts a local time in the course's zone to an instant. */

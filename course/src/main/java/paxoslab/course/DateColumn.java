@@ -16,6 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.DateVocabulary.Meridiem;
 
@@ -87,6 +88,24 @@ public record DateColumn(List<@Nullable Instant> times, Set<Integer> unreadableI
   /** Parses a single time; empty if there is none or it is ambiguous. */
   public static Optional<Instant> parseTime(String text, CourseZone zone) {
     return Optional.ofNullable(parse(List.of(text), zone).times.get(0));
+  }
+
+  /** What a time without an offset may mean: nothing, one time, or two if it is ambiguous. */
+  public static List<LocalDateTime> localReadings(String text) {
+    return Stream.of(DateOrder.values())
+        .flatMap(order -> parseLocal(text, order).stream())
+        .distinct()
+        .toList();
+  }
+
+  /** Says what a time such as 10/2/2026 10:00 may mean; empty unless it is ambiguous. */
+  public static Optional<String> describeAmbiguity(String text) {
+    List<LocalDateTime> readings = localReadings(text);
+    return readings.size() < 2
+        ? Optional.empty()
+        : Optional.of(
+            "ambiguous: it may be %s or %s"
+                .formatted(readings.getFirst().toLocalDate(), readings.getLast().toLocalDate()));
   }
 
   static boolean isEmptyCell(String cell) {

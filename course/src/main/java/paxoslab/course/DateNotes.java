@@ -30,12 +30,14 @@ public record DateNotes(
 
   /** Describes a cell's location and content for a message to the staff. */
   public static String describeCell(RosterTable table, Row row, int column) {
-    return "%s:%d: \"%s\" in the column \"%s\""
+    String cell = row.cells().get(column).strip();
+    return "%s:%d: \"%s\" in the column \"%s\"%s"
         .formatted(
             table.file().replaceFirst(".*[/\\\\]", ""),
             row.line(),
-            row.cells().get(column).strip(),
-            table.header().get(column));
+            cell,
+            table.header().get(column),
+            DateColumn.describeAmbiguity(cell).map(" is "::concat).orElse(""));
   }
 
   public static DateNotes read(UnaryOperator<String> cellOfColumn) {

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A rule of an earlier release that still applies in a folder. The names are stored in folders.
  *
- * @param test a test that was split from another, its <i>origin</i>
+ * @param test a test that was split from another, its <i>origin</i>; for {@link Kind#OFFSET}, the
+ *     deadline
  * @param points for {@link Kind#ANY_TESTS}, the digest of the lab's points; null until a command
  *     has resolved them
  */
@@ -46,6 +47,8 @@ record Assumption(String lab, String test, Kind kind, @Nullable String points) {
     NESTED_TESTS,
     /** The limit on attested tests doesn't count those of part B. */
     UNATTESTED,
+    /** A deadline means the moment of its offset, although that contradicts the zone. */
+    OFFSET,
     /** Unsafe solutions have no limit unless the course states one. */
     NO_UNSAFE_LIMIT,
     /** A late day has 24 hours, also when the clocks change. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.Digests;
@@ -300,8 +301,8 @@ public final class FolderMigration implements Closeable {
   /** Plans each step that a folder of this version lacks. */
   private void planSteps(ResultFolder folder, int version, Conversion conversion)
       throws IOException {
+    planRubrics(folder, conversion, each -> version < 1 || each.kind() == Kind.OFFSET);
     if (version < 1) {
-      planRubrics(folder, conversion);
       conversion.files.putAll(RecordsMigration.convertBase(folder));
       conversion.files.putAll(RecordsMigration.convertScores(folder));
     }
@@ -317,10 +318,12 @@ public final class FolderMigration implements Closeable {
     }
   }
 
-  private void planRubrics(ResultFolder folder, Conversion conversion) throws IOException {
+  private void planRubrics(
+      ResultFolder folder, Conversion conversion, Predicate<Assumption> wasAssumed)
+      throws IOException {
     for (Path file : savedRubrics(folder)) {
       String lab = file.getFileName().toString().replaceAll("^\\.rubric-|\\.json$", "");
-      RubricMigration migration = RubricMigration.of(file, List.of(lab), project, any -> true);
+      RubricMigration migration = RubricMigration.of(file, List.of(lab), project, wasAssumed);
       if (!migration.applied().isEmpty()) {
         conversion.assumed.addAll(migration.applied());
         conversion.files.put(file, migration.text());

@@ -9,14 +9,19 @@ import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.OffsetDateTime;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import paxoslab.config.JsonFile;
 import paxoslab.course.CourseException;
+import paxoslab.course.CourseZone;
+import paxoslab.course.DateColumn;
 import paxoslab.course.rubric.CourseLabs;
 import paxoslab.course.rubric.CourseRubric;
 import paxoslab.lab.Labs;
@@ -27,8 +32,8 @@ import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
 /**
- * Rewrites a course file so that it states what the releases of folder version 0 read into it.
- * Rewriting the result again changes nothing.
+ * Rewrites a course file so that it states what earlier releases read into it. Rewriting the result
+ * again changes nothing.
  */
 final class RubricMigration {
   private static final List<String> PAXOS_PARTS = List.of("A", "B", "D");
@@ -66,6 +71,7 @@ final class RubricMigration {
       return new RubricMigration(new JsonObject(), project, isWanted);
     }
     RubricMigration migration = new RubricMigration(course, project, isWanted);
+    migration.keepMomentsOfDeadlines(course);
     migration.unnestTests();
     labs.addAll(unlistedLabs);
     List<String> installed = Labs.names(project);
@@ -102,6 +108,27 @@ final class RubricMigration {
       applied.add(assumption);
     }
     return applied.contains(assumption);
+  }
+
+  /** Gives the deadlines of the course, a lab or a stage the offset of the course's zone. */
+  private void keepMomentsOfDeadlines(JsonObject scope) {
+    String zoneName = textIn(course, "zone");
+    if (!ZoneId.getAvailableZoneIds().contains(zoneName)) {
+      return;
+    }
+    CourseZone zone = new CourseZone(ZoneId.of(zoneName), List.of());
+    String written = textIn(scope, "due");
+    OffsetDateTime due = DateColumn.parseWithOffset(written).orElse(null);
+    if (due != null
+        && zone.describeContradiction(due).isPresent()
+        && apply(new Assumption("", written, Kind.OFFSET))) {
+      String inZone = zone.toLocalTime(due.toInstant()).toString();
+      scope.addProperty("due", inZone);
+      additions.add("%s in place of the deadline %s".formatted(inZone, written));
+    }
+    Stream.of("labs", "stages")
+        .flatMap(field -> objectsIn(scope.get(field)).stream())
+        .forEach(this::keepMomentsOfDeadlines);
   }
 
   /** Moves the tests that are listed under topics into {@code lessons}. */

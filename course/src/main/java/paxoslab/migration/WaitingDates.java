@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import paxoslab.course.CourseException;
 import paxoslab.course.CsvTable;
 import paxoslab.course.RosterTable;
 import paxoslab.course.Student;
@@ -88,8 +89,18 @@ public final class WaitingDates {
     }
   }
 
+  /** Throws while a folder has extensions that waited for files, which new files would miss. */
+  public static void requireNone(ResultFolder results) throws IOException {
+    Path file = results.root().resolve(FILE);
+    if (hasExtensions(file)) {
+      throw new CourseException(
+          file
+              + " has dates that waited for files; move it out of that folder, and give each row as --roster with its lab's download");
+    }
+  }
+
   /** False if there is no such table, or it has only times, whose loss holds the grade anyway. */
-  public static boolean hasExtensions(Path file) throws IOException {
+  private static boolean hasExtensions(Path file) throws IOException {
     if (!Files.exists(file)) {
       return false;
     }

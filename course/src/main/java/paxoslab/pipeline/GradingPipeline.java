@@ -38,6 +38,7 @@ import paxoslab.course.versions.SubmissionId;
 import paxoslab.course.versions.VersionDecision;
 import paxoslab.course.versions.VersionVerdict;
 import paxoslab.gradebook.CourseBook;
+import paxoslab.migration.WaitingDates;
 
 /**
  * Carries one {@code ./lab grade} command through its steps, while keeping the results folder
@@ -150,19 +151,23 @@ public final class GradingPipeline implements Closeable {
   void add(Delivery delivery) throws IOException {
 
     List<RosterFile> rosters = new ArrayList<>();
-    LostDatesCheck datesCheck = new LostDatesCheck(course, delivery);
+
     for (Path file : delivery.rosters()) {
       RosterFile roster = RosterFile.read(file, submissionNames(delivery), course.rubric().zone());
       rosters.add(roster);
-      datesCheck.reportUnusedColumns(roster, listener);
+      new RosterDatesCheck(course.rubric().zone()).check(roster);
+      if (!roster.unusedColumns().isEmpty()) {
+        listener.note(
+            listener.named(file) + ": not used: " + String.join(", ", roster.unusedColumns()));
+      }
 
       // The roster may be a platform's worksheet.
       Worksheet.read(file).ifPresent(this::addWorksheet);
     }
     notices.addAll(
         new DeliveryRecorder(contents.facts, delivery, course.namedLab()).record(rosters));
-    if (!contents.facts.holdsOnlyForResults) {
-      datesCheck.check(rosters);
+    if (!contents.facts.holdsOnlyForResults && delivery.hasFiles()) {
+      WaitingDates.requireNone(course.results());
     }
     delivery.submissions().forEach(submission -> delivered.put(submission.id(), submission));
   }

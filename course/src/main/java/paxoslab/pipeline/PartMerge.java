@@ -266,6 +266,7 @@ public final class PartMerge {
     }
     if (!importers.isEmpty()) {
       pipeline.saveUndo(lab);
+      lab.results().earlier().openIfNone(/* isFirstCommand= */ false);
       listener.note(lab.title() + ": the earlier results and dates are restored.");
     }
   }

@@ -19,6 +19,19 @@ import paxoslab.util.Phrases;
 record VersionReport(Surroundings surroundings, LabGrades grades, Set<SubmissionId> delivered) {
   void print() {
     printIfAny(newlyCounting(), "Another version now counts for %s");
+    List<String> tooLate =
+        grades.outcome().decisions(VersionVerdict.TOO_LATE).stream()
+            .filter(version -> grades.lab().isChosen())
+            .map(version -> "%s (%s)".formatted(version.files().name(), version.student().name()))
+            .distinct()
+            .toList();
+    if (!tooLate.isEmpty()) {
+      surroundings
+          .out()
+          .println(
+              "These came too late to earn points, so an earlier version counts; an extension changes that:");
+      tooLate.forEach(name -> surroundings.out().println("  " + PrintableNames.sanitize(name)));
+    }
     boolean isAnyOlder =
         printIfAny(deliveredWith(VersionVerdict.REPLACED), "A newer version counts instead of %s");
     if (printIfAny(

@@ -219,7 +219,7 @@ class AuthorsTest {
   void classListMayHaveOtherColumnsAndLoseAStudent() throws IOException {
     folder.give(0, "name,id|Ada Ash,101|Bob Birch,102|Cy Cedar,103", "");
 
-    folder.give(0, "name,id,enrolled|Ada Ash,101,@09-01|Bob Birch,102,@09-02", "");
+    folder.give(0, "name,id,major|Ada Ash,101,Physics|Bob Birch,102,Law", "");
 
     assertThat(folder.read("r/grades.csv")).contains("Bob Birch").doesNotContain("Cy Cedar");
   }

@@ -365,7 +365,8 @@ class CourseGradingTest {
         root.resolve("course.json"),
         COURSE
             .replace("UTC", "America/New_York")
-            .replace("2026-10-01T22:00:00Z", "2026-10-02T04:00:00Z"));
+            .replace("2026-10-01T22:00:00Z", "2026-10-02 00:00")
+            .replace(":00Z", ""));
     Path in = Files.createDirectories(root.resolve("in"));
     for (String login : new String[] {"ada", "bob"}) {
       Path peer = HandedIn.correct(root.resolve("peers"), login).resolve("PaxosPeer.java");

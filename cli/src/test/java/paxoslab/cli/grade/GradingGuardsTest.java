@@ -172,7 +172,7 @@ class GradingGuardsTest {
     folder.table("times.csv", rows.formatted(date));
     assertThat(folder.grade(2, "--in in --roster times.csv --out r")).contains("extension");
 
-    folder.table("times.csv", rows.replace("extension", "born").formatted("2001-02-03"));
+    folder.table("times.csv", rows.replace("extension", "Last Access").formatted(date));
     folder.grade(0, "--in in --roster times.csv --out r");
     assertThat(folder.scores("r/labs/A")).isEqualTo("ada 10.5, bob 15");
   }

@@ -72,6 +72,29 @@ class StoredTermsTest {
   }
 
   @Test
+  void deadlineThatContradictsItsZoneKeepsItsMomentUntilItIsCorrected() throws IOException {
+    GradingFolder folder = open("offset");
+
+    for (int time = 0; time < 2; time++) {
+      assertThat(folder.grade(0, "--out r")).contains("2020-10-29T22:59+01:00");
+      assertThat(folder.scores("r/labs/A")).isEqualTo("ada 900");
+    }
+
+    folder.write("course.json", folder.read("course.json").replace(":00+02:00", ""));
+    folder.grade(0, "--out r");
+    assertThat(folder.scores("r/labs/A")).isEqualTo("ada 1000");
+  }
+
+  @Test
+  void versionFromAfterTheLastDayStillCounts() throws IOException {
+    GradingFolder folder = open("late");
+
+    folder.grade(0, "--out r");
+
+    assertThat(folder.scores("r")).isEqualTo("ada 0");
+  }
+
+  @Test
   void inferredColumnStaysUntilANewGradebookComes() throws IOException {
     GradingFolder folder = open("canvas");
     String upload = folder.read("r/labs/A/canvas.csv");

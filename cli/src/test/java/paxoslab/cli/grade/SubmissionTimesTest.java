@@ -6,6 +6,8 @@ import static paxoslab.cli.grade.GradingFolder.moodleRow;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,8 +57,42 @@ class SubmissionTimesTest {
     assertThat(folder.moodleUpload("r/labs/A")).isEqualTo("");
 
     folder.addToCourse("\"zone\": \"" + zone + "\"");
+    String due =
+        Instant.parse("2020-10-29T23:59:00Z").atZone(ZoneId.of(zone)).toLocalDateTime().toString();
+    folder.write(
+        "course.json",
+        folder.read("course.json").replace("2020-10-29T23:59:00Z", due).replace(":00Z", ""));
     folder.grade(0, "--out r");
     assertThat(folder.moodleUpload("r/labs/A")).isEqualTo("Ada Ash " + score);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'', submitted, 2020-10-28 10:00, zone",
+    "'', due, 2020-10-28 10:00, zone",
+    "Europe/London, due, 2020-11-02T23:59+01:00, contradicts",
+    "Europe/London, submitted, 10/2/2020 10:00, ambiguous",
+    "Europe/London, 'reason,by,asked,New deadline', 'ill,Ray,,11/5/2020', New deadline",
+    "Europe/London, 'due,Due date', ',2020-11-05 10:00', Due date"
+  })
+  void dateThatWouldBeGuessedOrIgnoredIsRejected(
+      String zone, String columns, String cells, String cause) throws IOException {
+    if (!zone.isEmpty()) {
+      folder.addToCourse("\"zone\": \"" + zone + "\"");
+    }
+    String table = "submission," + columns + "|ada," + cells;
+
+    assertThat(folder.give(2, table, "--in in")).contains("given.csv:2", cause);
+  }
+
+  @Test
+  void dateInAColumnThatWasAddedToAPlatformsTableIsRejected() throws IOException {
+    for (String table :
+        List.of(
+            MOODLE + ",New deadline" + moodleRow(11, "Ada Ash", "", "10-28") + ",@11-05",
+            "Student,ID,Section,Part A (1),New deadline|Points Possible,,,10,|Ada Ash,1,,,@11-05")) {
+      assertThat(folder.give(2, table, "--lab A --in in")).contains("New deadline");
+    }
   }
 
   @Test

@@ -66,6 +66,20 @@ class VersionsTest {
     assertThat(scores).containsExactly("Ada Ash 500", "Ada Ash 1000", "Ada Ash 500");
   }
 
+  @ParameterizedTest
+  @CsvSource({"'10, mostDays: 2', 11-01", "10, 11-08"})
+  void versionThatCanEarnNothingIsListedAndCountsOnlyWithAnExtension(String late, String day)
+      throws IOException {
+    folder.write("course.json", folder.read("course.json").replace("Day\": 10", "Day\": " + late));
+    grade(0, "first", "10-28", "");
+
+    assertThat(grade(0, "second", day, "")).containsPattern("too late.*\\R +ada");
+    assertThat(folder.canvasUpload("r/labs/A")).isEqualTo("Ada Ash 1000");
+
+    folder.give(0, "id,due|101,@11-09", "--lab A");
+    assertThat(folder.canvasUpload("r/labs/A")).isEqualTo("Ada Ash 500");
+  }
+
   @Test
   void chosenVersionCountsUntilNewerFilesCome() throws IOException {
     grade(0, "first", "10-28", "");

@@ -64,8 +64,8 @@ final class GradeModel {
     @Nullable Instant starTime;
     boolean isOverruled;
 
-    /** True if another submission of its author came in the same download. */
-    boolean hasRival;
+    /** The other submissions of its author that came in the same download. */
+    final Set<Version> rivalsInDownload = new HashSet<>();
 
     Version(String name, Upload upload) {
       this.name = name;
@@ -110,9 +110,9 @@ final class GradeModel {
   void handIn(List<Submission> submissions) {
     List<Version> given = submissions.stream().map(this::handIn).toList();
     for (Version version : given) {
-      version.hasRival |=
-          !version.isOverruled
-              && given.stream().anyMatch(other -> isRival(version, other) && !other.isOverruled);
+      given.stream()
+          .filter(other -> isRival(version, other))
+          .forEach(version.rivalsInDownload::add);
     }
   }
 
@@ -167,7 +167,7 @@ final class GradeModel {
       other.isOverruled = true;
     }
     chosen.isOverruled = false;
-    chosen.hasRival = false;
+
     versions.remove(chosen);
     versions.add(chosen);
   }
@@ -189,7 +189,7 @@ final class GradeModel {
   }
 
   void correctTime(int student, Instant time) {
-    Version version = counting(student).orElseThrow();
+    Version version = toDate(student).orElseThrow();
     version.correctedTime = time;
   }
 
@@ -204,7 +204,7 @@ final class GradeModel {
       boolean isMissed =
           version.authors.stream()
               .anyMatch(author ->
-                  counting(author).orElseThrow() == version && !isKnownOnTime(version, author));
+                  toDate(author).orElseThrow() == version && !isKnownOnTime(version, author));
       if (version.time() == null && (isMissed || version.authors.isEmpty())) {
         undated.add(version);
       }
@@ -219,7 +219,7 @@ final class GradeModel {
 
   /** Takes a time from a Moodle worksheet that comes without files; true if it was missing. */
   boolean fillInTime(int student, Instant time) {
-    Optional<Version> undated = counting(student).filter(version -> version.downloadedTime == null);
+    Optional<Version> undated = toDate(student).filter(version -> version.downloadedTime == null);
     undated.ifPresent(version -> date(version, time));
     return undated.isPresent();
   }
@@ -303,9 +303,9 @@ final class GradeModel {
     if (!version.hasKnownAuthors) {
       holds.add(Hold.UNKNOWN_AUTHORS);
     }
-    List<Version> candidates =
-        versionsOf(student).stream().filter(other -> !other.isOverruled).toList();
-    if (version.hasRival || candidates.get(candidates.size() - 1) != version) {
+    List<Version> candidates = eligible(student);
+    if (candidates.stream().anyMatch(version.rivalsInDownload::contains)
+        || candidates.get(candidates.size() - 1) != version) {
       holds.add(Hold.UNCHOSEN_VERSION);
     }
     if (appeals.stream()
@@ -330,14 +330,20 @@ final class GradeModel {
     if (version.time() == null) {
       holds.add(Hold.NO_TIME);
     }
-    boolean hasPlatformsTime =
-        version.correctedTime == null && version.starTime == null && version.downloadedTime != null;
-    if (!course.hasZone
-        && platform.hasLocalTimes()
-        && (hasPlatformsTime || own.hasPlatformsDeadline())) {
+    if (lacksZone(version)
+        || (!course.hasZone && platform.hasLocalTimes() && own.hasPlatformsDeadline())) {
       holds.add(Hold.NO_ZONE);
     }
     return holds;
+  }
+
+  /** Without a zone, a platform's local time is never interpreted. */
+  private boolean lacksZone(Version version) {
+    return !course.hasZone
+        && platform.hasLocalTimes()
+        && version.correctedTime == null
+        && version.starTime == null
+        && version.downloadedTime != null;
   }
 
   /** The points of a student who has a version and no hold. */
@@ -347,16 +353,22 @@ final class GradeModel {
     if (TermFiles.isUnsafe(version.files.content())) {
       earned = Math.min(earned, course.maximum * course.unsafeShare(lab) / 100);
     }
-    if (course.hasPenalty && version.time() != null) {
-      long minutes = Duration.between(deadline(student), version.time()).toMinutes();
-      int days = (int) Math.ceil(minutes / (24.0 * 60)) - dates(student).freeDays();
-      earned = earned * Math.max(0, 100 - TermCourse.PERCENT_PER_DAY * Math.max(0, days)) / 100;
-    }
+    earned = earned * percentLeft(version, student) / 100;
     return earned
         + appeals.stream()
             .filter(appeal -> appeal.student == student)
             .mapToInt(Appeal::points)
             .sum();
+  }
+
+  private int percentLeft(Version version, int student) {
+    if (!course.hasPenalty || version.time() == null || deadline(student) == null) {
+      return 100;
+    }
+    long minutes = Duration.between(deadline(student), version.time()).toMinutes();
+    int days = (int) Math.ceil(minutes / (24.0 * 60));
+    int penalized = Math.max(0, days - dates(student).freeDays());
+    return days > course.mostDays ? 0 : Math.max(0, 100 - TermCourse.PERCENT_PER_DAY * penalized);
   }
 
   private @Nullable Instant deadline(int student) {
@@ -370,14 +382,37 @@ final class GradeModel {
   }
 
   private Optional<Version> counting(int student) {
-    return versionsOf(student).stream()
-        .filter(version -> !version.isOverruled)
-        .reduce((earlier, later) -> compare(later, earlier) < 0 ? earlier : later);
+    return newest(eligible(student));
+  }
+
+  /** A version from after the last accepted day doesn't replace an accepted one. */
+  private List<Version> eligible(int student) {
+    List<Version> accepted =
+        notOverruled(student).stream()
+            .filter(version ->
+                percentLeft(version, student) > 0 || !holdsForDates(version, student).isEmpty())
+            .toList();
+    return accepted.isEmpty() ? notOverruled(student) : accepted;
+  }
+
+  /** A time is about the newest version, unless another counts and lacks one. */
+  private Optional<Version> toDate(int student) {
+    return counting(student)
+        .filter(version -> version.time() == null && !isKnownOnTime(version, student))
+        .or(() -> newest(notOverruled(student)));
+  }
+
+  private List<Version> notOverruled(int student) {
+    return versionsOf(student).stream().filter(version -> !version.isOverruled).toList();
+  }
+
+  private Optional<Version> newest(List<Version> given) {
+    return given.stream().reduce((earlier, later) -> compare(later, earlier) < 0 ? earlier : later);
   }
 
   /** Negative if the first is older, and 0 if neither times nor file numbers order them. */
   private int compare(Version first, Version second) {
-    if (first.time() != null && second.time() != null) {
+    if (first.time() != null && second.time() != null && lacksZone(first) == lacksZone(second)) {
       return first.time().compareTo(second.time());
     }
     return platform == TermPlatform.CANVAS ? first.upload.content() - second.upload.content() : 0;

@@ -57,7 +57,7 @@ class OrdinaryTermsTest {
   void folderWithoutTimesStopsOnceAndThreeRowsReleaseIt() throws IOException {
     writeJson(
         "course.json",
-        "{'labs': 'A', 'due': '2020-10-01T23:59:00Z', 'late': {'percentPerDay': 10}}");
+        "{'labs': 'A', 'zone': 'UTC', 'due': '2020-10-01 23:59', 'late': {'percentPerDay': 10}}");
     writeFolderWithOneMisnamed();
     assertThat(grade("--in in --roster class.csv")).isEqualTo(new Outcome(1, 23));
     write(

@@ -14,6 +14,7 @@ final class TermCourse {
   private static final int DEFAULT_UNSAFE_SHARE = 70;
   private static final int SECOND_LABS_UNSAFE_SHARE = 30;
   private static final int DEFAULT_MAXIMUM = 1000;
+  private static final int NO_LAST_DAY = 1000;
 
   /** Leaves few tests in each lab, because every command reads their settings. */
   private static final List<String> LEFT_OUT =
@@ -25,6 +26,10 @@ final class TermCourse {
   final boolean hasStages;
   final boolean hasPenalty;
   final boolean isVisible;
+
+  /** The last late day that earns points, if the penalty leaves any. */
+  final int mostDays;
+
   boolean hasZone;
   boolean hasDeadlines;
 
@@ -43,6 +48,7 @@ final class TermCourse {
     hasZone = random.nextInt(6) > 0;
     hasDeadlines = random.nextInt(8) > 0;
     limitsUnsafe = random.nextInt(6) > 0;
+    mostDays = random.nextBoolean() ? random.nextInt(3) : NO_LAST_DAY;
     write();
   }
 
@@ -66,7 +72,7 @@ final class TermCourse {
   void write() throws IOException {
     List<String> entries = new ArrayList<>();
     for (int assignment = 0; assignment < assignments; assignment++) {
-      String due = hasDeadlines ? ", 'due': '" + due(assignment) + "'" : "";
+      String due = hasDeadlines ? ", 'due': '" + writtenDue(assignment) + "'" : "";
       entries.add("{" + (hasStages ? stage(assignment) : lab(assignment)) + due + "}");
     }
     List<String> fields = new ArrayList<>(List.of("'assignment': 'Systems'"));
@@ -76,7 +82,8 @@ final class TermCourse {
       fields.add("'zone': '" + TermPlatform.ZONE + "'");
     }
     if (hasPenalty) {
-      fields.add("'late': {'percentPerDay': " + PERCENT_PER_DAY + "}");
+      fields.add(
+          "'late': {'percentPerDay': " + PERCENT_PER_DAY + ", 'mostDays': " + mostDays + "}");
     }
     if (!limitsUnsafe) {
       fields.add("'unsafe': {'share': 100}");
@@ -87,6 +94,16 @@ final class TermCourse {
     Files.writeString(
         term.root.resolve("course.json"),
         ("{" + String.join(", ", fields) + "}").replace('\'', '"'));
+  }
+
+  /** With a zone, a deadline has its offset or none. */
+  private String writtenDue(int assignment) {
+    Instant due = term.deadline(assignment);
+    if (!hasZone) {
+      return due.toString();
+    }
+    return TermPlatform.time(
+        due, assignment % 2 == 0 ? "yyyy-MM-dd HH:mm" : "yyyy-MM-dd'T'HH:mmxxx");
   }
 
   private static String stage(int stage) {

@@ -287,8 +287,13 @@ public record RosterFile(
     return DateColumn.parseTime(text, zone)
         .orElseThrow(() ->
             new CourseException(
-                "%s is '%s'; write the date and the time of day, as in 2026-10-01 23:59"
-                    .formatted(location, text)));
+                "%s is '%s'%s, as in 2026-10-01 23:59"
+                    .formatted(
+                        location,
+                        text,
+                        DateColumn.describeAmbiguity(text)
+                            .map(problem -> ", which is " + problem + "; write the year first")
+                            .orElse("; write the date and the time of day"))));
   }
 
   private static RosterFile readGradescopeMetadata(Path file, Set<String> submissions)

@@ -192,6 +192,20 @@ public record Worksheet(
     return columns.boxed().toList();
   }
 
+  /** The columns that are neither the platform's nor a roster's, so the staff have added them. */
+  public List<String> addedUnknownColumns() {
+    List<String> header = table.header();
+    List<String> candidates =
+        isFromMoodle()
+            ? header.subList(
+                commentColumn() < 0 ? header.size() : commentColumn() + 1, header.size())
+            : header.stream()
+                .filter(
+                    name -> !CANVAS_COLUMNS.contains(name) && !ASSIGNMENT.matcher(name).matches())
+                .toList();
+    return candidates.stream().filter(name -> !RosterColumn.isKnownHeader(name)).toList();
+  }
+
   /** The comment column, which follows the grading time; -1 if there is none. */
   public int commentColumn() {
     int gradingTime = isFromMoodle() ? new MoodleTimes(table, gradeColumn).gradingTimeColumn() : -1;

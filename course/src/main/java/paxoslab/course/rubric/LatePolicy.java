@@ -112,6 +112,13 @@ public record LatePolicy(
     return Collections.max(List.of(endOfDay(due, days), due.plusSeconds(graceMinutes * 60L)));
   }
 
+  /** True if a submission is so late that it earns nothing. */
+  public boolean isTooLate(Instant submitted, Instant due, int studentFreeDays) {
+    return hasPenalty()
+        && pointsAfterPenalty(Integer.MAX_VALUE, daysLate(submitted, due), studentFreeDays).signum()
+            == 0;
+  }
+
   /** The points that remain after the penalty, with at most two decimals. */
   public BigDecimal pointsAfterPenalty(int earned, int daysLate, int studentFreeDays) {
     if (daysLate > maxDays) {

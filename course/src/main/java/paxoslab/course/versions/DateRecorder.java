@@ -1,7 +1,6 @@
 package paxoslab.course.versions;
 
 import static paxoslab.course.versions.SubmittedVersion.authorsOf;
-import static paxoslab.course.versions.SubmittedVersion.newest;
 import static paxoslab.course.versions.SubmittedVersion.newestUpload;
 
 import java.time.Instant;
@@ -41,6 +40,7 @@ final class DateRecorder {
   private final LabFacts facts;
   private final CourseZone zone;
   private final TeamNames teams;
+  private final LabDates dates;
   private final Map<Integer, List<SubmittedVersion>> versionsByPerson;
 
   /** Create it after the command's versions and authors are recorded. */
@@ -50,6 +50,7 @@ final class DateRecorder {
     facts = context.facts();
     zone = context.zone();
     teams = new TeamNames(context.course(), context.lab());
+    dates = new LabDates(context.course(), context.lab());
     versionsByPerson = facts.versionsByPerson(people);
   }
 
@@ -279,13 +280,13 @@ final class DateRecorder {
   }
 
   private void dateUndatedUploads(StatedDate time) {
-    LabDates dates = new LabDates(context.course(), context.lab());
     for (List<SubmittedVersion> versions : versionsByPerson.values()) {
-      SubmittedVersion newest = newest(versions, zone).orElse(null);
-      if (newest != null && newest.time(zone).isEmpty() && !dates.isKnownToBeOnTime(newest)) {
-        newestUpload(versions, zone)
-            .forEach(version -> version.times.add(new Statement<>(Source.STAR_ROW, time)));
-      }
+      dates
+          .toDate(versions)
+          .filter(undated -> undated.time(zone).isEmpty() && !dates.isKnownToBeOnTime(undated))
+          .stream()
+          .flatMap(undated -> versions.stream().filter(undated::isSameUpload))
+          .forEach(version -> version.times.add(new Statement<>(Source.STAR_ROW, time)));
     }
   }
 
@@ -342,11 +343,10 @@ final class DateRecorder {
   /** The person's newest version, of the submission that the row names if it names one. */
   private Optional<SubmittedVersion> describedBy(Student row, int person) {
     List<SubmittedVersion> named = teams.find(row.submission());
-    return newest(
+    return dates.toDate(
         versionsOf(person).stream()
             .filter(version -> named.isEmpty() || named.contains(version))
-            .toList(),
-        zone);
+            .toList());
   }
 
   private List<SubmittedVersion> versionsOf(int mention) {

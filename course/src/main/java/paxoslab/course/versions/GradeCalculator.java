@@ -261,7 +261,10 @@ public final class GradeCalculator {
       Student student = people.student(person);
       String countingName = choice.counting.isEmpty() ? null : resultName(choice.counting.get(0));
       choice.verdicts.forEach((version, verdict) -> {
-        boolean hasResult = verdict == VersionVerdict.COUNTS || verdict == VersionVerdict.REPLACED;
+        boolean hasResult =
+            verdict == VersionVerdict.COUNTS
+                || verdict == VersionVerdict.REPLACED
+                || verdict == VersionVerdict.TOO_LATE;
         String name = hasResult ? resultNames.getOrDefault(version.files, countingName) : null;
         decisions.add(new VersionDecision(version, student, verdict, version.lastVerdict, name));
       });

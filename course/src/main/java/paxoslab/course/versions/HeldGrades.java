@@ -19,6 +19,7 @@ final class HeldGrades {
   private final CoursePeople people;
   private final Map<Integer, VersionChoice> choices;
   private final LabDates dates;
+  private final boolean lacksZone;
   private final CanvasGroups canvasGroups;
   private final Map<Integer, List<Hold>> doubts;
   private final Map<Integer, Hold> mixedUp;
@@ -36,6 +37,7 @@ final class HeldGrades {
     this.choices = choices;
     people = facts.people;
     dates = new LabDates(facts, lab);
+    lacksZone = facts.rubric(lab).zone().zoneId() == null;
     canvasGroups = new CanvasGroups(people, lab);
     doubts = people.doubts();
     mixedUp = people.mixedUp().holds(lab);
@@ -65,6 +67,9 @@ final class HeldGrades {
     if (version != null) {
       unknownAuthors(student, version).ifPresent(holds::add);
       holds.addAll(dates.holds(student, version));
+      if (version.hasLocalTime() && !version.isExempt && lacksZone) {
+        student = student.withDates(/* newSubmitted= */ null, student.due(), student.dateNotes());
+      }
     } else if (hasUnknownAuthors && !facts.isSingleLab()) {
       holds.add(new Hold(Reason.MAY_BE_AUTHOR));
     }

@@ -63,6 +63,40 @@ final class LabDates {
         || (due != null && rubric.late().daysLate(version.firstSeen, due) == 0);
   }
 
+  /**
+   * Those of a student's active versions that can count. If any of them is accepted, those from
+   * after the last day that earns points are left out.
+   */
+  List<SubmittedVersion> eligible(List<SubmittedVersion> versions) {
+    List<SubmittedVersion> active = versions.stream().filter(SubmittedVersion::isActive).toList();
+    if (active.size() < 2 || active.stream().allMatch(this::isTooLate)) {
+      return active;
+    }
+    return active.stream()
+        .filter(version -> !version.yieldsIfTooLate || !isTooLate(version))
+        .toList();
+  }
+
+  private boolean isTooLate(SubmittedVersion version) {
+    Student student = withDates(people.personOf(version.author), version);
+    Instant submitted = student.submitted();
+    Instant due = student.effectiveDue(rubric.due());
+    return submitted != null
+        && due != null
+        && rubric.late().isTooLate(submitted, due, rubric.late().freeDaysOf(student))
+        && holds(student, version).isEmpty();
+  }
+
+  /**
+   * The version that a time without files is about: the student's newest, unless an older one
+   * counts and lacks its time.
+   */
+  Optional<SubmittedVersion> toDate(List<SubmittedVersion> versions) {
+    return SubmittedVersion.newest(eligible(versions), zone)
+        .filter(version -> version.time(zone).isEmpty() && !isKnownToBeOnTime(version))
+        .or(() -> SubmittedVersion.newest(versions, zone));
+  }
+
   /** What must still be stated to know the late penalty of a student {@link #withDates}. */
   List<Hold> holds(Student student, SubmittedVersion version) {
     LatePolicy late = rubric.late();

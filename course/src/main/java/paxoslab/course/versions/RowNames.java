@@ -1,6 +1,5 @@
 package paxoslab.course.versions;
 
-import java.io.IOException;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -41,9 +40,10 @@ final class RowNames {
    *
    * @param lab the lab whose submissions the names may mean; null if they are all students'
    */
-  RosterFile add(RosterFile written, @Nullable String lab, boolean replacesClassList)
-      throws IOException {
-    MistypedColumnCheck.check(written, people, /* isAlone= */ !delivery.hasFiles());
+  RosterFile add(RosterFile written, @Nullable String lab, boolean replacesClassList) {
+    if (!delivery.hasFiles()) {
+      MistypedColumnCheck.check(written, people);
+    }
     RosterFile table = written;
     if (lab != null && !written.isFromPlatform()) {
       TeamNames teams = new TeamNames(facts, lab);

@@ -74,6 +74,12 @@ final class SubmittedVersion {
   /** True if its grade stands although its authors, its time or a deadline were never stated. */
   boolean isExempt;
 
+  /**
+   * True if it doesn't replace an accepted version while it is too late to earn anything. One that
+   * came before folder version 3 does, so that its grade stays.
+   */
+  boolean yieldsIfTooLate;
+
   /** True if {@link ResultImporter} inferred it from a result. */
   boolean isImported;
 
@@ -113,6 +119,10 @@ final class SubmittedVersion {
     return statedTime().map(stated -> stated.in(zone));
   }
 
+  boolean hasLocalTime() {
+    return statedTime().filter(time -> time.local() != null).isPresent();
+  }
+
   boolean hasHadTime(StatedDate time, CourseZone zone) {
     return times.stream().anyMatch(statement -> statement.value().isSameAs(time, zone));
   }
@@ -121,7 +131,12 @@ final class SubmittedVersion {
   boolean isOlderThan(SubmittedVersion other, CourseZone zone) {
     Instant time = time(zone).orElse(null);
     Instant otherTime = other.time(zone).orElse(null);
-    if (time != null && otherTime != null && !time.equals(otherTime)) {
+    // Without a zone, a local time can be compared only with another one.
+    boolean areComparable =
+        zone.zoneId() != null
+            || hasLocalTime() == other.hasLocalTime()
+            || (isExempt && other.isExempt);
+    if (time != null && otherTime != null && !time.equals(otherTime) && areComparable) {
       return time.isBefore(otherTime);
     }
     return uploadNumber != null

@@ -13,7 +13,8 @@ import paxoslab.course.Hold.Reason;
 import paxoslab.course.versions.SubmittedVersion.State;
 
 /**
- * Chooses which of a student's versions of a lab counts: the newest, even if it earns less.
+ * Chooses which of a student's versions of a lab counts: the newest, even if it earns less, unless
+ * it came too late to earn anything.
  *
  * <p>Two differently named submissions in the same download are <i>rivals</i>. Both count, and the
  * grade is held until the staff choose one.
@@ -33,10 +34,13 @@ final class VersionChoice {
       String lab,
       List<SubmittedVersion> versions,
       Predicate<SubmittedVersion> hasResult) {
+    List<SubmittedVersion> eligible = new LabDates(facts, lab).eligible(versions);
     List<SubmittedVersion> newestFirst = new ArrayList<>();
     for (SubmittedVersion version :
         SubmittedVersion.oldestFirst(versions, facts.rubric(lab).zone())) {
-      if (version.isActive()) {
+      if (version.isActive() && !eligible.contains(version)) {
+        verdicts.put(version, VersionVerdict.TOO_LATE);
+      } else if (version.isActive()) {
         newestFirst.add(0, version);
         verdicts.put(version, VersionVerdict.REPLACED);
       } else if (version.state != State.REMOVED) {

@@ -95,6 +95,7 @@ final class VersionRecorder {
         new SubmittedVersion(arrival.submission().id(), author, context.delivery().firstSeen());
     version.repairOf = arrival.origin().repairOf();
     version.isExempt = arrival.origin().isExempt();
+    version.yieldsIfTooLate = true;
     version.statedTeams.add(arrival.authors());
 
     SubmittedVersion original = null;

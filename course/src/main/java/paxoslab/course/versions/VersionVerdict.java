@@ -7,6 +7,8 @@ public enum VersionVerdict {
   /** A newer version counts instead. */
   REPLACED,
 
+  /** It came after the last day that earns points, and an older version counts instead. */
+  TOO_LATE,
   /** It would count, but it has no result. */
   UNGRADED,
 
