@@ -48,6 +48,10 @@ public final class CsvTable {
     return isFormula ? "'" + clean : clean;
   }
 
+  public String text() {
+    return text.toString();
+  }
+
   public byte[] bytes() {
     return text.toString().getBytes(StandardCharsets.UTF_8);
   }

@@ -29,6 +29,7 @@ public record Hold(Reason reason, String detail) {
     /** A version that may count hasn't been graded. */
     NO_RESULT,
     UNUSABLE_RESULT,
+    OUT_OF_TIME,
     /** The result has other tests or points than the course has now. */
     OTHER_TESTS,
     /** The result has changed since the staff changed its points by hand. */

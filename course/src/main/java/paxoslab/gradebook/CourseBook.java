@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import paxoslab.course.CsvTable;
 import paxoslab.course.Student;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.Grade;
@@ -23,6 +24,7 @@ import paxoslab.course.scores.PointChange;
 import paxoslab.gradebook.CourseTotal.Lab;
 import paxoslab.gradebook.CourseTotal.Row;
 import paxoslab.intake.Intake;
+import paxoslab.util.TextDecoder;
 
 /**
  * Exports the students' totals for a course with several labs. {@link Gradebook} must have exported
@@ -42,6 +44,17 @@ public record CourseBook(
     ResultFolder results, String assignment, CourseTotal total, Map<String, Gradebook> labBooks) {
   private static final String HTML_FOLDER = "html";
   private static final String NOT_SUBMITTED = "nothing handed in";
+
+  /** The rows that {@code grades.csv} doesn't have yet. Call it before {@link #write}. */
+  public Set<Row> changedRows() throws IOException {
+    Path file = results.root().resolve("grades.csv");
+    String written = Files.isRegularFile(file) ? TextDecoder.read(file) : "";
+    Set<String> lines = written.lines().collect(Collectors.toSet());
+    return total.rows().stream()
+        .filter(row ->
+            !new CsvTable().row(total.csvCells(row)).text().lines().allMatch(lines::contains))
+        .collect(Collectors.toSet());
+  }
 
   /** Writes all files; returns their paths. */
   public List<Path> write() throws IOException {

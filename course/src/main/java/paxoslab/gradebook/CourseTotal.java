@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CsvTable;
 import paxoslab.course.Student;
@@ -164,21 +163,22 @@ public record CourseTotal(List<Lab> labs, List<Row> rows) {
     List<String> header = new ArrayList<>(List.of("name", "email"));
     headings().forEach(head -> header.add(head.name() + " " + head.outOf()));
     CsvTable table = new CsvTable().row(header);
-    Map<String, Long> nameCounts =
-        rows.stream()
-            .collect(Collectors.groupingBy(row -> row.student.name(), Collectors.counting()));
-    for (Row row : rows) {
-      Student student = row.student;
-      // Canvas exports no emails, so namesakes need another identifier.
-      boolean isUnambiguous =
-          !student.email().isEmpty() || nameCounts.getOrDefault(student.name(), 0L) == 1;
-      List<String> cells =
-          new ArrayList<>(
-              List.of(
-                  isUnambiguous ? student.name() : student.distinguishingName(), student.email()));
-      cells.addAll(cells(row));
-      table.row(cells);
-    }
+    rows.forEach(row -> table.row(csvCells(row)));
     return table;
+  }
+
+  List<String> csvCells(Row row) {
+    Student student = row.student;
+    // Canvas exports no emails, so namesakes need another identifier.
+    boolean isUnambiguous =
+        !student.email().isEmpty()
+            || rows.stream().filter(other -> other.student.name().equals(student.name())).count()
+                == 1;
+    List<String> cells =
+        new ArrayList<>(
+            List.of(
+                isUnambiguous ? student.name() : student.distinguishingName(), student.email()));
+    cells.addAll(cells(row));
+    return cells;
   }
 }

@@ -30,6 +30,7 @@ import paxoslab.course.scores.PointChange;
  * #write} adds up several stages for each student.
  *
  * @param name the name of the stage's folder
+ * @param roster the stage's class, with those who have no score
  * @param scores each student's score, which is empty while their grade is on hold
  * @param excused those of the students for whom the stage doesn't count
  * @param maxPoints the stage's maximum points
@@ -37,6 +38,7 @@ import paxoslab.course.scores.PointChange;
  */
 public record StageSum(
     String name,
+    Roster roster,
     Map<Student, Optional<BigDecimal>> scores,
     Set<Student> excused,
     BigDecimal maxPoints,
@@ -67,6 +69,8 @@ public record StageSum(
     // Register the students of all stages first, because a later stage may show that two records
     // are the same person.
     stages.forEach(stage -> people.addPeople(List.copyOf(stage.scores.keySet())));
+    // A class list also shows that namesakes who each missed a stage are two people.
+    stages.forEach(stage -> people.addPeople(stage.roster.students()));
     List<Map<Integer, Optional<BigDecimal>>> scoresByStageAndPerson = new ArrayList<>();
     List<Set<Integer>> excusedByStage = new ArrayList<>();
     for (StageSum stage : stages) {
@@ -169,7 +173,7 @@ public record StageSum(
     }
     boolean isIncomplete = new StageLinks(new ResultFolder(folder)).isIncomplete();
     return new StageSum(
-        String.valueOf(folder.getFileName()), scores, excused, maxPoints, isIncomplete);
+        String.valueOf(folder.getFileName()), roster, scores, excused, maxPoints, isIncomplete);
   }
 
   /** Parses a number that a spreadsheet may have saved with a decimal comma. */

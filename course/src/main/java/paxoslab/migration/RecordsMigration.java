@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import paxoslab.course.RosterTable;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.Roster;
 import paxoslab.course.people.SubmissionIndex;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
 import paxoslab.course.results.GradeResult;
@@ -117,6 +118,10 @@ final class RecordsMigration {
     CoursePeople people = CoursePeople.of(saved);
     saved.add(
         "assignments", new Gson().toJsonTree(AssignmentsMigration.fromUploads(top, labs, people)));
+    for (Map.Entry<String, ResultFolder> lab : labs.entrySet()) {
+      PairMigration.migrate(
+          saved, people, lab.getKey(), Roster.readSaved(lab.getValue().rosterFile()));
+    }
     saved.addProperty("version", 5);
     files.putAll(content(file, saved.toString()));
     return files;

@@ -86,13 +86,13 @@ public record Course(
 
   /** Determines which labs each submission must be graded for. */
   List<InspectedSubmission> inspect(List<Submission> submissions) {
-    if (!hasTotal()) {
+    String named = namedLab();
+    if (named != null) {
       return submissions.stream()
-          .map(submission -> InspectedSubmission.forLab(CourseLab.SINGLE_LAB_KEY, submission))
+          .map(submission -> InspectedSubmission.forLab(named, submission))
           .toList();
     }
-    List<AttemptDetector> detectors =
-        labs.stream().filter(CourseLab::isChosen).map(CourseLab::detector).toList();
+    List<AttemptDetector> detectors = labs.stream().map(CourseLab::detector).toList();
     return InspectedSubmission.inspectAll(detectors, submissions);
   }
 

@@ -38,6 +38,7 @@ import paxoslab.course.versions.SubmissionId;
 import paxoslab.course.versions.VersionDecision;
 import paxoslab.course.versions.VersionVerdict;
 import paxoslab.gradebook.CourseBook;
+import paxoslab.gradebook.CourseTotal;
 import paxoslab.migration.WaitingDates;
 
 /**
@@ -160,12 +161,15 @@ public final class GradingPipeline implements Closeable {
         listener.note(
             listener.named(file) + ": not used: " + String.join(", ", roster.unusedColumns()));
       }
-
-      // The roster may be a platform's worksheet.
-      Worksheet.read(file).ifPresent(this::addWorksheet);
     }
-    notices.addAll(
-        new DeliveryRecorder(contents.facts, delivery, course.namedLab()).record(rosters));
+    DeliveryRecorder recorder = new DeliveryRecorder(contents.facts, delivery, course.namedLab());
+    notices.addAll(recorder.record(rosters));
+    for (Path file : delivery.rosters()) {
+      // An older gradebook that is given again must not replace a newer one.
+      Worksheet.read(file)
+          .filter(sheet -> sheet.isFromMoodle() || !recorder.isRepeated(file))
+          .ifPresent(this::addWorksheet);
+    }
     if (!contents.facts.holdsOnlyForResults && delivery.hasFiles()) {
       WaitingDates.requireNone(course.results());
     }
@@ -235,12 +239,13 @@ public final class GradingPipeline implements Closeable {
         saveUndo(lab);
       }
     }
-    contents.facts.save(course.results());
-    course.savedInputs().saveFormats(export.formats());
-    listener.recorded(notices);
+    // The facts come last, because they record that the worksheets have been given.
     for (Worksheet sheet : worksheets) {
       new SavedWorksheets(course.results()).save(sheet);
     }
+    contents.facts.save(course.results());
+    course.savedInputs().saveFormats(export.formats());
+    listener.recorded(notices);
     if (course.hasTotal()) {
       listener.weightsReplaced(course.savedWeights());
       course.savedInputs().saveRubric(course.rubricFile());
@@ -319,7 +324,8 @@ public final class GradingPipeline implements Closeable {
     listener.notGraded(List.copyOf(notGraded.values()));
     if (course.hasTotal()) {
       CourseBook book = export.buildCourseBook(course, labs, contents, sheets);
-      listener.totalWritten(book, book.write(), labs);
+      Set<CourseTotal.Row> changed = book.changedRows();
+      listener.totalWritten(book, changed, book.write(), labs);
     } else {
       new StageSums(course, export.stages()).write(facts.people, labs, listener);
     }

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import paxoslab.course.CourseException;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.results.EarlierResults;
 import paxoslab.course.results.GradeResult;
 import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.PointChange;
@@ -95,6 +96,9 @@ public final class PartMerge {
       pipeline.contents.store(results.lab).add(results.found);
     }
     pipeline.writeGrades();
+    for (ResultFolder backup : folders.backups.values().stream().flatMap(List::stream).toList()) {
+      EarlierResults.markRestored(backup);
+    }
     for (MergedDownload download : downloads) {
       download.shards.reportMissing(findMissingResults(download), listener);
     }
@@ -138,7 +142,10 @@ public final class PartMerge {
     Deque<ShardedDownload> newerDownloads = new ArrayDeque<>(ShardedDownload.group(folders.shards));
     while (!newerDownloads.isEmpty()) {
       ShardedDownload download = newerDownloads.removeFirst();
-      Delivery delivery = download.toDelivery(pipeline, rosters);
+      Delivery listed = download.toDelivery(pipeline, rosters);
+      // A shard grades only the labs that it finds, so any other submission is held for its result.
+      String namedLab = course.namedLab();
+      Delivery delivery = namedLab == null ? listed : listed.forLab(namedLab);
       pipeline.requireLab(delivery);
       // The user's roster has one submission time per name, which must be that of the newest files.
       // So files that were resubmitted later keep the roster that their shards were given.
@@ -155,7 +162,7 @@ public final class PartMerge {
       merged.add(
           new MergedDownload(
               download,
-              delivery.submissions(),
+              listed.submissions(),
               collectResults(loadParts(download.folders()), delivery.submissions())));
     }
     return merged;
@@ -239,7 +246,15 @@ public final class PartMerge {
   private void restoreBackups(CourseLab lab) throws IOException {
     Map<String, StoredResult> restored = new TreeMap<>();
     List<ResultImporter> importers = new ArrayList<>();
-    List<ResultFolder> backups = folders.backups.getOrDefault(lab.key(), List.of());
+    List<ResultFolder> backups = new ArrayList<>();
+    for (ResultFolder backup : folders.backups.getOrDefault(lab.key(), List.of())) {
+      if (EarlierResults.wasRestored(backup)) {
+        listener.note(
+            listener.named(backup.root()) + " has been restored before, so it changes nothing.");
+      } else {
+        backups.add(backup);
+      }
+    }
     for (int i = backups.size() - 1; i >= 0; i--) {
       LabUndo.read(backups.get(i))
           .ifPresent(undo -> undo.applyTo(pipeline.contents.facts, lab.key()));

@@ -12,6 +12,7 @@ import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.RecordingNotice;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.CourseBook;
+import paxoslab.gradebook.CourseTotal;
 
 /**
  * Receives the progress and problems of a {@link GradingPipeline} as they occur, so that the
@@ -49,8 +50,10 @@ public interface PipelineListener {
   /** These submissions were graded for no lab. */
   void notGraded(List<InspectedSubmission> submissions);
 
-  /** The students' totals over all labs were exported. */
-  void totalWritten(CourseBook book, List<Path> files, List<LabGrades> labs) throws IOException;
+  /** The students' totals over all labs were exported; {@code changed} are the rows that differ. */
+  void totalWritten(
+      CourseBook book, Set<CourseTotal.Row> changed, List<Path> files, List<LabGrades> labs)
+      throws IOException;
 
   /** All files were written; {@code people} has any open questions about students' identities. */
   void finished(CoursePeople people, List<LabGrades> labs);

@@ -4,22 +4,31 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.course.Student;
 import paxoslab.gradebook.CourseTotal;
 
-/** Prints a course's table of grades and the paths of its exported files. */
+/** Prints what has changed in a course's table of grades, and the paths of its exported files. */
 record CourseReport(Surroundings surroundings, CourseTotal total) {
   private static final int MAX_ROWS = 40;
 
-  /** Prints the report, with the sandboxes that were used and the course-wide files. */
-  void print(Collection<String> sandboxes, List<Path> written) {
-    List<CourseTotal.Row> rows = total.rows().stream().filter(row -> !row.isEmpty()).toList();
+  /** Prints the changed rows, the sandboxes that were used, and the course-wide files. */
+  void print(Set<CourseTotal.Row> changed, Collection<String> sandboxes, List<Path> written) {
+    List<CourseTotal.Row> all = total.rows().stream().filter(row -> !row.isEmpty()).toList();
+    List<CourseTotal.Row> rows = all.stream().filter(changed::contains).limit(MAX_ROWS).toList();
     surroundings.out().println();
-    printTable(rows);
-    if (rows.size() > MAX_ROWS) {
-      surroundings.out().println("and " + (rows.size() - MAX_ROWS) + " more in grades.csv");
+    if (!rows.isEmpty()) {
+      printTable(rows);
+    }
+    if (rows.size() < all.size()) {
+      surroundings
+          .out()
+          .println(
+              rows.isEmpty()
+                  ? "no total has changed"
+                  : "and " + (all.size() - rows.size()) + " more in grades.csv");
     }
     surroundings.out().println();
 
@@ -40,9 +49,7 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
     // Each lab's weight goes below its name, so that a term's labs fit side by side.
     lines.add(line("", total.headings().stream().map(CourseTotal.Heading::name).toList()));
     lines.add(line("", total.headings().stream().map(CourseTotal.Heading::outOf).toList()));
-    rows.stream()
-        .limit(MAX_ROWS)
-        .forEach(row -> lines.add(line(name(row.student()), total.cells(row))));
+    rows.forEach(row -> lines.add(line(name(row.student()), total.cells(row))));
     int[] widths = new int[lines.get(0).size()];
     for (List<String> line : lines) {
       for (int i = 0; i < widths.length; i++) {

@@ -21,6 +21,7 @@ import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.RecordingNotice;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.gradebook.CourseBook;
+import paxoslab.gradebook.CourseTotal;
 import paxoslab.gradebook.Gradebook;
 import paxoslab.pipeline.Course;
 import paxoslab.pipeline.CourseLab;
@@ -144,6 +145,12 @@ final class GradeConsole implements PipelineListener {
 
   @Override
   public void labWritten(LabGrades grades, Set<SubmissionId> delivered) throws IOException {
+    if (!grades.lab().isChosen()
+        && grades.scoreChanges().isEmpty()
+        && grades.backups().isEmpty()
+        && !oldScoresByLab.containsKey(grades.lab().key())) {
+      return;
+    }
     printHeading(grades.lab());
     sandboxes.addAll(GradeReport.sandboxes(grades.grades()));
     VersionReport versions = new VersionReport(surroundings, grades, delivered);
@@ -171,9 +178,10 @@ final class GradeConsole implements PipelineListener {
   }
 
   @Override
-  public void totalWritten(CourseBook book, List<Path> files, List<LabGrades> labs)
+  public void totalWritten(
+      CourseBook book, Set<CourseTotal.Row> changed, List<Path> files, List<LabGrades> labs)
       throws IOException {
-    new CourseReport(surroundings, book.total()).print(sandboxes, files);
+    new CourseReport(surroundings, book.total()).print(changed, sandboxes, files);
     for (Path file : files) {
       if (file.toString().endsWith(Gradebook.EDITED_COPY_SUFFIX)) {
         note("your edits are kept in " + surroundings.named(file));

@@ -104,6 +104,7 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
       case EXTENDED_ON_PLATFORM -> "the platform has extended a deadline that you had set.";
       case NO_RESULT -> "a version that counts has no result.";
       case UNUSABLE_RESULT -> "the result is unusable.";
+      case OUT_OF_TIME -> "the tests ran out of time.";
       case OTHER_TESTS -> "the result is for other tests or points.";
       case CHANGED_RESULT -> "the result has changed since you changed its points.";
       case CHANGED_ON_PLATFORM -> "the platform has a grade that the grader didn't write.";
@@ -116,7 +117,8 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
     String changes = surroundings.named(lab.results().root().resolve(ResultFolder.CHANGES));
     return switch (reason) {
       case UNKNOWN_AUTHORS ->
-          "Give a table with the columns submission,name %s.".formatted(asRoster);
+          "Give a table with the columns submission,name and a row for each author %s."
+              .formatted(asRoster);
       case UNKNOWN_GROUP ->
           "Give the gradebook and the groups' CSV from Canvas's People page, or a table with the columns submission,name, %s."
               .formatted(asRoster);
@@ -134,7 +136,7 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
       case NO_ZONE -> "Add the platform's to course.json, as in \"zone\": \"Europe/Berlin\".";
       case UNCLEAR_PENALTY -> "Correct that field.";
       case EXTENDED_ON_PLATFORM ->
-          "Give the deadline that counts in a table with the columns name,due %s, and no files."
+          "Give the deadline that counts in a new table with the columns name,due %s, and no files."
               .formatted(asRoster);
       case NO_RESULT ->
           "Grade its download%s. To drop the version instead, delete %s."
@@ -147,6 +149,9 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
                   ? " To repair an upload, unpack it beside its archive in %s."
                       .formatted(surroundings.named(handedIn()))
                   : "");
+      case OUT_OF_TIME ->
+          "Grade the files again with --regrade NAME --time-limit 3600, or give points in %s."
+              .formatted(changes);
       case OTHER_TESTS ->
           "Grade their download again%s, or undo the change of the tests."
               .formatted(lab.isGradedAlone() ? "" : " with --lab " + lab.name());

@@ -23,14 +23,17 @@ final class RecordingReport {
 
   private static String heading(RecordingNotice.Kind kind) {
     return switch (kind) {
+      case TABLE_REPEATED ->
+          "This table was given before, so it changes nothing; under a new name it would:";
       case AUTHORS_CORRECTED -> "The roster corrects the authors of these submissions:";
       case AUTHORS_KEPT ->
-          "These authors stay; to change them, give your own table alone with --lab:";
+          "These authors stay; to change them, give a table with a new name alone, with --lab:";
 
-      case TIME_KEPT -> "These times stay; to change one, give your own table alone with --lab:";
+      case TIME_KEPT ->
+          "These times stay; to change one, give a table with a new name alone, with --lab:";
 
       case DEADLINE_KEPT ->
-          "These deadlines stay; to change one, give your own table alone with --lab:";
+          "These deadlines stay; to change one, give a table with a new name alone, with --lab:";
     };
   }
 }

@@ -101,16 +101,42 @@ class AuthorsTest {
   }
 
   @Test
-  void downloadWithoutTheNamedLabLeavesNoDeadlineThere() throws IOException {
-    folder.give(0, "name|Ann", "");
-    folder.upload("one/t1/", 1000);
-    folder.write("one/t1/KvServer.java", "package paxoslab.student; class KvServer {}");
-    folder.give(0, "submission,name,submitted,due|t1,Ann,@10-28,@10-31", "--lab B --in one");
-    folder.upload("two/t1/", 1000, 600);
+  void submissionIsGradedForTheNamedLabWhateverItLacks() throws IOException {
+    folder.removePenalty();
+    folder.give(0, "login,name|ann,Ann|bob,Bob", "");
+    folder.upload("in/ann/", 1000);
+    folder.upload("in/bob/", 1000, 600);
+    folder.grade(0, "--in in --shard 1/1 --out part");
 
-    folder.give(0, "submission,name,submitted|t1,Ann,@11-28", "--lab B --in two");
+    assertThat(folder.grade(1, "--merge part --lab B --out r"))
+        .containsPattern("(?s)no result.*Ann");
+    folder.grade(0, "--lab B --in in --out r");
 
-    assertThat(folder.scores("r/labs/B")).isEqualTo("Ann 600");
+    assertThat(folder.scores("r/labs/B")).isEqualTo("Ann 0, Bob 600");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "aash-bbirch",
+        "lab1-bbirch-aash",
+        "Ada Ash and Bob Birch",
+        "AdaAsh_bbirch",
+        "aash@uni.example bbirch@uni.example"
+      })
+  void submissionWhoseNameFitsTwoStudentsIsHeldUntilItsAuthorsAreStated(String name)
+      throws IOException {
+    folder.removePenalty();
+    folder.upload("in/" + name + "/", 1000);
+    folder.upload("in/paxos-1-r-roe/", 500);
+    String students =
+        "login,name,email,id|aash,Ada Ash,aash@uni.example,1|bbirch,Bob Birch,bbirch@uni.example,2|r-roe,Ray Roe,,3|roe,Sam Roe,,4";
+
+    folder.give(1, students, "--lab A --in in");
+    assertThat(folder.scores("r")).contains("Ray Roe 500").doesNotContain("1000");
+
+    folder.give(0, "submission,login|%s,aash|%<s,bbirch".formatted(name), "");
+    assertThat(folder.scores("r")).isEqualTo("Ada Ash 1000, Bob Birch 1000, Ray Roe 500");
   }
 
   @Test

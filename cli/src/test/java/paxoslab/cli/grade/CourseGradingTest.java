@@ -74,14 +74,13 @@ class CourseGradingTest {
     for (String name : new String[] {"jd1", "jd2", "team7", "young"}) {
       HandedIn.store(root.resolve("two"), name);
     }
-    HandedIn.correct(root.resolve("two"), "fox");
+
     roster(
         """
         jd1,Jane Doe,jdoe@x,2026-11-01T10:00:00Z
         jd2,Jane Doe,jane@x,2026-11-01T10:00:00Z
         team7,Ann Lee,ann@x,2026-11-01T10:00:00Z
         team7,Bob Roe,bob@x,2026-11-01T10:00:00Z
-        fox,Eve Fox,eve@x,2026-11-01T10:00:00Z
         young,"Young, Cy",cy.young@x,2026-11-01T10:00:00Z
         """);
     assertThat(
@@ -109,9 +108,10 @@ class CourseGradingTest {
             "Young, Cy",cy.young@x,48,40,88
             """);
     assertThat(lab.out())
+        .as("only the changed row")
         .containsPattern(" A +B +total\\R +of 60 +of 40 +of 100\\R")
-        .containsPattern("Jane Doe \\(jane@x\\) +60 +40 +100\\R")
-        .containsPattern("Eve Fox +48 +– +48\\R");
+        .containsPattern("Young, Cy +48 +40 +88\\R")
+        .doesNotContainPattern("Eve Fox +48");
     assertThat(text("r/html/students/Eve Fox/total.html"))
         .contains("48 of 100 points", "href=\"A.html\"", "nothing handed in");
     assertThat(root.resolve("r/html/students/Eve Fox/A.html")).exists();

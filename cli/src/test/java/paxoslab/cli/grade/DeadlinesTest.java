@@ -79,7 +79,7 @@ class DeadlinesTest {
 
   @ParameterizedTest
   @CsvSource({"@11-01, 800", "'', 900"})
-  void platformsExtensionBeyondACorrectionIsHeldUntilTheRowComesAgain(String due, int score)
+  void platformsExtensionBeyondACorrectionIsHeldUntilANewTableComes(String due, int score)
       throws IOException {
     String extended = "Submitted - Extension granted until: 2 November 2020 10:00";
     folder.give(0, "name,due|Ann,@11-01", "--lab A");
@@ -87,7 +87,9 @@ class DeadlinesTest {
     assertThat(gradeOnMoodle(1, extended)).contains("name,due");
     assertThat(folder.moodleUpload("r/labs/A")).isEqualTo("");
 
-    folder.give(0, "name,due|Ann," + due, "--lab A");
+    assertThat(folder.give(1, "name,due|Ann,@11-01", "--lab A")).contains("given before");
+    folder.table("decided.csv", "name,due|Ann," + due);
+    folder.grade(0, "--out r --lab A --roster decided.csv");
     gradeOnMoodle(0, extended);
     assertThat(folder.moodleUpload("r/labs/A")).isEqualTo("Ann " + score);
   }
@@ -182,6 +184,40 @@ class DeadlinesTest {
     folder.give(0, "submission,login|t1,a1|t1,c3|t1,d4", "--lab A");
 
     assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 800, Cyd 400, Dee 600");
+  }
+
+  @Test
+  void repeatedCorrectionChangesNothingButAnEditedOneMayReturnToAnEarlierDate() throws IOException {
+    gradeLatePair();
+    folder.table("first.csv", "login,due|a1,@11-01");
+    folder.grade(0, "--out r --lab A --roster first.csv");
+    folder.give(0, "login,due|a1,@10-30", "--lab A");
+
+    folder.table("first.csv", "login,due|a1,@11-01|b2,@11-01");
+    assertThat(folder.grade(0, "--out r --lab A --roster first.csv")).contains("30 October");
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 900, Bob 1000");
+
+    folder.give(0, "login,due|a1,@11-01", "--lab A");
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 1000, Bob 1000");
+  }
+
+  @Test
+  void changedDeadlineThatComesWithFilesReplacesACorrection() throws IOException {
+    gradeLatePair();
+    folder.give(0, "login,due|a1,@11-30", "--lab A");
+
+    folder.give(0, "login,due|a1,@10-30", "--lab A --in in");
+
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 900, Bob 800");
+  }
+
+  @Test
+  void firstRosterThatContradictsAnEarlierExtensionIsRejected() throws IOException {
+    folder.give(0, "login,due|a1,@11-05", "--lab A");
+    folder.upload("in/a1/", 1000);
+
+    assertThat(folder.give(2, "login,submitted,due|a1,@11-01,@10-29", "--lab A --in in"))
+        .contains("given.csv", "Ann");
   }
 
   @Test

@@ -95,6 +95,17 @@ class StoredTermsTest {
   }
 
   @Test
+  void submissionThatIsNamedAfterAPairKeepsItsAuthor() throws IOException {
+    GradingFolder folder = open("pair");
+
+    folder.grade(0, "--out r");
+    assertThat(folder.scores("r")).isEqualTo("Bob Birch 1000");
+
+    folder.give(0, "submission,login|aash-bbirch,aash|aash-bbirch,bbirch", "");
+    assertThat(folder.scores("r")).isEqualTo("Ada Ash 1000, Bob Birch 1000");
+  }
+
+  @Test
   void inferredColumnStaysUntilANewGradebookComes() throws IOException {
     GradingFolder folder = open("canvas");
     String upload = folder.read("r/labs/A/canvas.csv");

@@ -185,13 +185,14 @@ class SubmissionTimesTest {
     assertThat(scores).containsExactly("ada 1000", "ada 900", "ada 800");
   }
 
-  @Test
-  void resubmissionCanBeDatedBackToTheFirstUpload() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"", "--in second"})
+  void resubmissionCanBeDatedBackToTheFirstUpload(String files) throws IOException {
     folder.upload("second/bob/", 1000);
     folder.give(0, TIMES + "bob,@10-28", "in/bob");
     folder.give(0, TIMES + "bob,@10-31", "--lab A --in second");
 
-    folder.give(0, TIMES + "bob,@10-28", "--lab A");
+    folder.give(0, TIMES + "bob,@10-28", "--lab A " + files);
     assertThat(folder.scores("r/labs/A")).isEqualTo("bob 1000");
 
     folder.give(0, TIMES + "bob,@10-28", "--lab A in/bob");

@@ -54,7 +54,7 @@ class VersionsTest {
   }
 
   @Test
-  void versionGivenLastCountsIfNothingOrdersThem() throws IOException {
+  void versionThatCameLastCountsIfNothingOrdersThemAndRepeatingChangesNoOrder() throws IOException {
     folder.removePenalty();
     List<String> scores = new ArrayList<>();
 
@@ -63,7 +63,7 @@ class VersionsTest {
       scores.add(folder.scores("r/labs/A"));
     }
 
-    assertThat(scores).containsExactly("Ada Ash 500", "Ada Ash 1000", "Ada Ash 500");
+    assertThat(scores).containsExactly("Ada Ash 500", "Ada Ash 1000", "Ada Ash 1000");
   }
 
   @ParameterizedTest

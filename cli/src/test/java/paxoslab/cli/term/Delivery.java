@@ -47,7 +47,11 @@ final class Delivery {
   }
 
   String options() throws IOException {
-    String regrade = chosen == null ? "" : " --regrade " + name(chosen);
+    String regrade =
+        chosen == null
+            ? ""
+            : " --regrade "
+                + chosen.copies().stream().map(this::name).collect(Collectors.joining(","));
     return files() + rosters() + results.labOption(download) + regrade;
   }
 
@@ -83,17 +87,28 @@ final class Delivery {
     return platform.folder(submission).replace(' ', '+');
   }
 
+  /** The students whose deadline in the roster makes the grader reject the command. */
+  List<Line> contradictedDeadlines() {
+    GradeModel model = results.model(download);
+    return tables.sheet().lines().stream()
+        .filter(line ->
+            platform == TermPlatform.REPOSITORIES
+                && line.extension() != null
+                && model.rejects(line.who(), model.dates(line.who()).due, line.extension()))
+        .toList();
+  }
+
   /** Tells the model what the command states. */
   void expect() {
     GradeModel model = results.model(download);
     results.given.add(download);
-    results.giveSheet(tables.sheet());
+    results.giveSheet(tables, results.labOf(download));
     if (listsGroups()) {
       model.listCanvasGroups();
     }
     expectDeadlines(model, platform, tables);
     model.handIn(
-        (single == null ? download.ownSubmissions() : List.of(single))
+        (single == null ? download.submissions() : List.of(single))
             .stream().map(this::statement).toList());
     if (chosen != null) {
       model.choose(chosen.upload());
@@ -108,7 +123,7 @@ final class Delivery {
           dates.extendOnPlatform(tables.sheet().due());
         }
       } else if (platform != TermPlatform.MOODLE) {
-        dates.due.giveWithFiles(line.extension());
+        dates.giveDeadlineWithFiles(line.extension());
       } else if (line.isGarbled()) {
         dates.isUnreadable = true;
       } else {
@@ -135,7 +150,13 @@ final class Delivery {
       authors = Set.of();
       hasKnownAuthors = false;
     }
-    return new Submission(name, upload, authors, hasKnownAuthors, time(upload, authors));
+    return new Submission(
+        name,
+        upload,
+        authors,
+        hasKnownAuthors,
+        time(upload, authors),
+        tables.folder() + "/" + name);
   }
 
   private @Nullable Instant time(Upload upload, Set<Integer> authors) {

@@ -70,7 +70,9 @@ final class ExportCheck {
                   cell.matches("\\d+") && !(sum.equals(ModelledResults.NONE) && cell.equals("0")))
               .toList();
       assertThat(written)
-          .as("the sum of student " + who)
+          .as(
+              "the sum of student %d in %s",
+              who, ModelledResults.read(results.folder.resolve("sum.csv")))
           .isEqualTo(ModelledResults.isNumber(sum) ? List.of(sum) : List.of());
     }
   }

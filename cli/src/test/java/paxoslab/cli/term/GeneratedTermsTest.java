@@ -23,6 +23,10 @@ import paxoslab.junit.TestLevel;
  * Runs random sequences of grading commands, on all platforms. After each, the grades, holds,
  * totals, uploads and exit status equal those of {@link GradeModel}. {@code -Dlab.terms=N} and
  * {@code -Dlab.terms.from=SEED} choose the terms.
+ *
+ * <p>After each command, earlier ones are given again, and must change nothing: all of them in the
+ * first terms and in every tenth, and a sample in the others. {@code -Dlab.terms.repeated=100} sets
+ * its size in percent.
  */
 @Tag("slow")
 @EnabledIf(value = UnicodeFileNames.CONDITION, disabledReason = "needs a UTF-8 locale")
@@ -57,7 +61,7 @@ class GeneratedTermsTest {
   void commandChangesOnlyItsOwnGradesAndTheyEqualTheModel(int seed) throws IOException {
     begin(seed, PLATFORMS.get(seed % PLATFORMS.size()), seed % 11 == 0 ? 8 : 4);
     try {
-      if (seed % 7 == 0) {
+      if (isComparedWithDirectGrading(seed)) {
         compareWithDirectGrading();
       } else if (seed % 23 == 1) {
         writeCourse(1, false).get(0).changeRubricAfterAppeal();
@@ -93,7 +97,14 @@ class GeneratedTermsTest {
   private void begin(int seed, TermPlatform platform, int classSize) {
     random = new Random(new SplittableRandom(seed).nextLong());
     term = new TermFiles(root, random, platform, classSize);
-    console = new TermConsole(term, random);
+    boolean repeatsAll = classSize < 40 && (seed <= 15 || seed % 10 == 0);
+    int percent = repeatsAll ? 100 : Integer.getInteger("lab.terms.repeated", 10);
+    // An older download changes what handed-in shows, which the direct grading must match.
+    console = new TermConsole(term, random, isComparedWithDirectGrading(seed) ? 0 : percent);
+  }
+
+  private static boolean isComparedWithDirectGrading(int seed) {
+    return seed % 7 == 0;
   }
 
   private void compareWithDirectGrading() throws IOException {

@@ -40,13 +40,15 @@ final class GradeModel {
    * What a command states about one submission.
    *
    * @param authors the uploader or nobody, unless {@code hasKnownAuthors}
+   * @param row identifies the file and row that have the time
    */
   record Submission(
       String name,
       Upload upload,
       Set<Integer> authors,
       boolean hasKnownAuthors,
-      @Nullable Instant time) {}
+      @Nullable Instant time,
+      String row) {}
 
   private static final class Version {
     final String name;
@@ -97,6 +99,7 @@ final class GradeModel {
   private final Map<Integer, PersonalDates> dates = new HashMap<>();
   private final List<Appeal> appeals = new ArrayList<>();
   private final Set<Integer> excused = new HashSet<>();
+  private final Set<String> givenRows = new HashSet<>();
   private boolean knowsCanvasGroups;
 
   GradeModel(TermCourse course, TermPlatform platform, int lab, int assignment) {
@@ -108,8 +111,9 @@ final class GradeModel {
 
   /** Adds the files of one command. */
   void handIn(List<Submission> submissions) {
+    List<Version> known = List.copyOf(versions);
     List<Version> given = submissions.stream().map(this::handIn).toList();
-    for (Version version : given) {
+    for (Version version : known.containsAll(given) ? List.<Version>of() : given) {
       given.stream()
           .filter(other -> isRival(version, other))
           .forEach(version.rivalsInDownload::add);
@@ -127,32 +131,52 @@ final class GradeModel {
       version.authors = submission.authors;
       version.hasKnownAuthors = submission.hasKnownAuthors;
     }
-    if (submission.time != null) {
-      date(version, submission.time);
+    Instant timeBefore = version.time();
+    if (submission.time != null && platform.hasTimes()) {
+      dateOnPlatform(version, submission.time);
+    } else if (submission.time != null) {
+      dateByStaff(version, submission.time, givenRows.add(submission.row));
     }
+    // Files that come again keep their place, unless a new time makes them the newest.
     if (known.isEmpty()
-        || rivals(version).stream()
-            .noneMatch(other -> !other.isOverruled && compare(version, other) < 0)) {
+        || (!Objects.equals(timeBefore, version.time())
+            && rivals(version).stream()
+                .allMatch(other -> other.isOverruled || compare(version, other) > 0))) {
       versions.remove(version);
       versions.add(version);
     }
     return version;
   }
 
-  private void date(Version version, Instant time) {
-    // An outdated table has the time of the student's other files. Only Canvas's numbers show that
-    // for new files.
-    if ((version.downloadedTime != null || platform == TermPlatform.CANVAS)
-        && rivals(version).stream().anyMatch(other -> other.statedTimes.contains(time))) {
+  private void dateOnPlatform(Version version, Instant time) {
+    // An outdated table has the time of the student's other files.
+    if (version.downloadedTime != null && isTimeOfOtherFiles(version, time)) {
       return;
     }
     boolean isUploadedAgain =
-        platform.hasTimes()
-            && version.downloadedTime != null
-            && time.isAfter(version.downloadedTime);
+        version.downloadedTime != null && time.isAfter(version.downloadedTime);
     if (version.statedTimes.add(time) && !isUploadedAgain) {
       version.downloadedTime = time;
     }
+  }
+
+  /** A changed time that comes with files is used, even instead of a correction. */
+  private void dateByStaff(Version version, Instant time, boolean isNewRow) {
+    // For files without a time, only Canvas's numbers show that a row is outdated.
+    boolean isUsed =
+        version.time() == null
+            ? platform != TermPlatform.CANVAS || !isTimeOfOtherFiles(version, time)
+            : isNewRow && !version.statedTimes.contains(time);
+    if (isUsed) {
+      version.statedTimes.add(time);
+      version.downloadedTime = time;
+      version.correctedTime = null;
+      version.starTime = null;
+    }
+  }
+
+  private boolean isTimeOfOtherFiles(Version version, Instant time) {
+    return rivals(version).stream().anyMatch(other -> other.statedTimes.contains(time));
   }
 
   private static void setAuthors(Version version, Set<Integer> authors) {
@@ -220,8 +244,15 @@ final class GradeModel {
   /** Takes a time from a Moodle worksheet that comes without files; true if it was missing. */
   boolean fillInTime(int student, Instant time) {
     Optional<Version> undated = toDate(student).filter(version -> version.downloadedTime == null);
-    undated.ifPresent(version -> date(version, time));
+    undated.ifPresent(version -> dateOnPlatform(version, time));
     return undated.isPresent();
+  }
+
+  /**
+   * True if a date that comes with a student's first files contradicts one that came before them.
+   */
+  <T> boolean rejects(int student, PersonalDates.Cell<T> cell, T value) {
+    return versionsOf(student).isEmpty() && cell.contradictsFirstCorrection(value);
   }
 
   PersonalDates dates(int student) {
@@ -349,7 +380,7 @@ final class GradeModel {
   /** The points of a student who has a version and no hold. */
   int points(int student) {
     Version version = counting(student).orElseThrow();
-    int earned = version.files.isRejected() ? 0 : version.files.points().get(lab);
+    int earned = version.files.isRejected() ? 0 : version.files.points().getOrDefault(lab, 0);
     if (TermFiles.isUnsafe(version.files.content())) {
       earned = Math.min(earned, course.maximum * course.unsafeShare(lab) / 100);
     }

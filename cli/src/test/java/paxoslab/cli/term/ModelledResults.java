@@ -51,6 +51,7 @@ final class ModelledResults {
   /** The stage that {@code --after} has named; null until then. */
   @Nullable ModelledResults earlierStage;
 
+  private final Set<String> givenSheets = new HashSet<>();
   private final int stage;
   private @Nullable Sheet lastSheet;
 
@@ -130,10 +131,12 @@ final class ModelledResults {
             .anyMatch(lab -> models.get(lab).hasGrades() && !expectsUpload(lab));
   }
 
-  /** Records that a platform's table is the newest of its assignment. */
-  void giveSheet(Sheet sheet) {
-    sheets.put(sheet.assignment(), sheet);
-    lastSheet = sheet;
+  /** Records that a platform's table is the newest of its assignment, unless it has come before. */
+  void giveSheet(TermDownload tables, int lab) {
+    if (givenSheets.add(tables.roster())) {
+      lastSheet = tables.sheet();
+      sheets.put(lab + stage, tables.sheet());
+    }
   }
 
   boolean expectsHolds() {

@@ -14,10 +14,18 @@ final class PersonalDates {
     private @Nullable T downloaded;
     private @Nullable T corrected;
 
-    void giveWithFiles(T value) {
-      if (downloadedValues.add(value)) {
+    /** A changed value is used, even instead of a correction. */
+    boolean giveWithFiles(T value) {
+      boolean isChanged = downloadedValues.add(value);
+      if (isChanged) {
         downloaded = value;
+        corrected = value.equals(corrected) ? corrected : null;
       }
+      return isChanged;
+    }
+
+    boolean contradictsFirstCorrection(T value) {
+      return downloaded == null && corrected != null && !corrected.equals(value);
     }
 
     /** Null withdraws the correction. */
@@ -39,6 +47,12 @@ final class PersonalDates {
   void correctDeadline(@Nullable Instant deadline) {
     due.giveAlone(deadline);
     isExtendedBeyondStatement = false;
+  }
+
+  void giveDeadlineWithFiles(Instant deadline) {
+    if (due.giveWithFiles(deadline) && due.corrected == null) {
+      isExtendedBeyondStatement = false;
+    }
   }
 
   void extendOnPlatform(Instant deadline) {

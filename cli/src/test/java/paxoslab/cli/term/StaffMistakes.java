@@ -22,7 +22,8 @@ record StaffMistakes(ModelledResults results, TermConsole console, Random random
 
     Delivery delivery = new Delivery(results, download, random);
     String options = delivery.files() + delivery.rosters() + results.labOption(ofOtherLab);
-    assertThat(console.run(options + " --out " + results.folder.getFileName())).isIn(0, 1);
+    // A worksheet or a deadline can show that the lab is wrong.
+    assertThat(console.run(options + " --out " + results.folder.getFileName())).isIn(0, 1, 2);
     Matcher undo = UNDO.matcher(console.output());
     console.check(results, undo.find() ? "--merge " + undo.group(1) : "");
   }

@@ -14,9 +14,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.cli.term.GradeModel.Hold;
 import paxoslab.cli.term.TermDownload.Delivered;
 import paxoslab.cli.term.TermDownload.Line;
 import paxoslab.cli.term.TermDownload.Upload;
@@ -50,6 +48,11 @@ final class StaffTables {
         results, overruled + " --roster " + row(student, "due", due) + results.labOption(download));
   }
 
+  void withdrawDeadline(Line student) throws IOException {
+    model.dates(student.who()).correctDeadline(null);
+    giveAlone(row(student, "due", null));
+  }
+
   void setFreeDays(Line student) throws IOException {
     Integer days = random.nextInt(4) == 0 ? null : random.nextInt(3);
     model.dates(student.who()).lateDays.giveAlone(days);
@@ -63,14 +66,16 @@ final class StaffTables {
     if (term.platform != TermPlatform.REPOSITORIES && student.extension() == null) {
       if (random.nextBoolean()) {
         Instant due = deadline();
-        dates.due.giveWithFiles(due);
-        return row(student, "due", due);
+        if (!model.rejects(student.who(), dates.due, due)) {
+          dates.giveDeadlineWithFiles(due);
+          return row(student, "due", due);
+        }
       }
     }
-    if (random.nextInt(3) == 0) {
+    int days = random.nextInt(3);
+    if (random.nextInt(3) == 0 || model.rejects(student.who(), dates.lateDays, days)) {
       return row(student, "due", null);
     }
-    int days = random.nextInt(3);
     dates.lateDays.giveWithFiles(days);
     return row(student, "late_days", days);
   }
@@ -104,7 +109,7 @@ final class StaffTables {
       return;
     }
     model.correctTime(student.who(), time);
-    giveTimes(table);
+    giveAlone(table);
     if (random.nextInt(3) == 0) {
       model.withdrawTimes(student.who());
       giveAlone(row(student, "submitted", null));
@@ -114,20 +119,12 @@ final class StaffTables {
   void dateAll() throws IOException {
     Instant time = time();
     model.dateAll(time);
-    giveTimes(console.table("submission,submitted", "*," + time));
+    giveAlone(console.table("submission,submitted", "*," + time));
   }
 
   void withdrawStar() throws IOException {
     model.withdrawStar();
     giveAlone(console.table("submission,submitted", "*,"));
-  }
-
-  /** If a time puts a version behind another, a repetition would be about that other one. */
-  private void giveTimes(String table) throws IOException {
-    boolean isOrdered =
-        IntStream.range(0, term.people.count)
-            .noneMatch(who -> model.holds(who).contains(Hold.UNCHOSEN_VERSION));
-    console.check(results, "--roster " + table + results.labOption(download), isOrdered);
   }
 
   /** A time around the deadline that no other version has. */
@@ -150,7 +147,7 @@ final class StaffTables {
       lacksTimes |= line.time() != null && model.fillInTime(line.who(), line.time());
     }
     if (!lacksTimes && random.nextBoolean()) {
-      roster = "regrouped.csv";
+      roster = "regrouped-" + console.commands.size() + ".csv";
       List<Line> lines = download.sheet().lines();
       term.writeTable(
           roster, download.edited("", line -> true, line -> line.inGroupOf(pick(lines))).sheet());

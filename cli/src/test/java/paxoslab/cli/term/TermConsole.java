@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,9 +37,17 @@ final class TermConsole {
   private final TermFiles term;
   private final Random random;
   private final Lab program;
+
+  /** By results folder, the commands whose outcome was checked. */
+  private final Map<ModelledResults, Set<String>> checked = new HashMap<>();
+
+  /** The share of the earlier commands that are given again after each command. */
+  private final int repeatedPercent;
+
   private int tables;
 
-  TermConsole(TermFiles term, Random random) {
+  TermConsole(TermFiles term, Random random, int repeatedPercent) {
+    this.repeatedPercent = repeatedPercent;
     this.term = term;
     this.random = random;
     program = new Lab(term.root, workers);
@@ -98,12 +108,8 @@ final class TermConsole {
     return students.iterator().next();
   }
 
-  /** Runs a command, sometimes twice, and checks everything that it wrote. */
+  /** Runs a command, checks everything that it wrote, and gives earlier commands again. */
   void check(ModelledResults results, String options) throws IOException {
-    check(results, options, /* mayRepeat= */ true);
-  }
-
-  void check(ModelledResults results, String options, boolean mayRepeat) throws IOException {
     String command = options;
     ModelledResults first = folders.get(0);
     if (results != first && !first.given.isEmpty() && results.earlierStage == null) {
@@ -122,14 +128,32 @@ final class TermConsole {
         .isEqualTo(results.expectsHolds() || results.expectsMissingUpload() || isSumOpen ? 1 : 0);
     new ExportCheck(results).run();
     new ExportCheck(folders.get(folders.size() - 1)).checkStageSum();
-    if (random.nextInt(8) == 0 && mayRepeat) {
-      Map<String, String> before = contents(results.folder);
-      assertThat(runAndAnswer(command, results.folder)).as("the second status").isEqualTo(status);
-      // Hidden files may list the same facts in another order.
-      assertThat(changedFiles(results.folder, before))
-          .as("changed by a repeated command")
-          .allMatch(file -> file.startsWith("."));
+    Set<String> earlier = checked.computeIfAbsent(results, key -> new LinkedHashSet<>());
+    // Unlike the files and tables that come with them, these options are new decisions.
+    earlier.add(command.replaceAll(" --regrade \\S+", ""));
+    for (String again : earlier) {
+      if (random.nextInt(100) < repeatedPercent) {
+        checkRepetition(results, again, status);
+      }
     }
+  }
+
+  /** Giving anything again changes no grade, hold, upload or page. */
+  private void checkRepetition(ModelledResults results, String command, int status)
+      throws IOException {
+    Map<String, String> before = contents(results.folder);
+    assertThat(run(command + " --out " + results.folder.getFileName()))
+        .as("the status of a repeated command")
+        .isEqualTo(status);
+    // Hidden files may list the same facts in another order, and the last download's files move.
+    assertThat(changedFiles(results.folder, before))
+        .as("changed by a repeated command")
+        .allMatch(file -> file.matches("(.*/)?\\..*|handed-in/.*|(labs/\\w+/)?other-versions/.*"));
+  }
+
+  /** Stops repeating the merges of shards' folders, which are about to get another download. */
+  void forgetMerges(ModelledResults results) {
+    checked.getOrDefault(results, new HashSet<>()).removeIf(command -> command.contains("-part"));
   }
 
   private void checkGrades(ModelledResults results, int lab) throws IOException {
@@ -153,9 +177,9 @@ final class TermConsole {
     assertThat(changedFiles(folder, before)).as("changed by a rejected command").isEmpty();
   }
 
-  /** Writes one of the staff's own tables, and returns its name, which must mean nothing. */
+  /** Writes one of the staff's own tables, and returns its name. */
   String table(String... rows) throws IOException {
-    String file = "table-" + tables++ % 3 + ".csv";
+    String file = "table-" + tables++ + ".csv";
     commands.add("# " + file + ": " + String.join(" | ", rows));
     return term.writeRows(file, List.of(rows));
   }

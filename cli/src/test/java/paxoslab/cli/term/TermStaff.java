@@ -111,6 +111,7 @@ final class TermStaff {
       List<TermDownload> ofLab = ofSameLab(download);
       delivery.tables = pick(ofLab.subList(0, ofLab.indexOf(download) + 1));
     }
+    settleDeadlines(delivery);
     switch (random.nextInt(7)) {
       case 0 -> gradeInShards(delivery, /* allowsAppeals= */ true);
       case 1 -> interruptAndResume(delivery);
@@ -220,7 +221,7 @@ final class TermStaff {
       GradeModel model = results.model(download);
       StaffTables tables = tables(download);
       tables.nameAuthors();
-      for (Delivered submission : download.ownSubmissions()) {
+      for (Delivered submission : download.submissions()) {
         Set<Integer> authors = model.authors(platform.folder(submission));
         if (authors.stream().anyMatch(who -> model.holds(who).contains(Hold.UNCHOSEN_VERSION))) {
           regrade(download, submission);
@@ -287,13 +288,23 @@ final class TermStaff {
     grade(new Delivery(results, download, random));
   }
 
+  /** Follows the remedy if a roster contradicts a deadline that came before the files. */
+  private void settleDeadlines(Delivery delivery) throws IOException {
+    for (Line student : delivery.contradictedDeadlines()) {
+      console.checkRejected(results.folder, delivery.options());
+      tables(delivery.download).withdrawDeadline(student);
+    }
+  }
+
   private void grade(Delivery delivery) throws IOException {
+    settleDeadlines(delivery);
     delivery.expect();
     console.check(results, delivery.options());
   }
 
   private void publish(TermDownload download) throws IOException {
     Delivery delivery = new Delivery(results, download, random);
+    settleDeadlines(delivery);
     delivery.expect();
     results.publishedLabs.add(results.labOf(download));
     console.check(results, delivery.options() + " --publish");
@@ -334,6 +345,7 @@ final class TermStaff {
   /** Grades a download into parts, and merges them. */
   private void gradeInShards(Delivery delivery, boolean allowsAppeals) throws IOException {
     delivery.expect();
+    console.forgetMerges(results);
     List<String> parts = new ArrayList<>();
     String unfinished = null;
     boolean mergeHasRosters = !results.course.hasStages && random.nextBoolean();
@@ -372,7 +384,13 @@ final class TermStaff {
       checkUnfinished(merge);
       assertThat(console.run(unfinished)).isIn(0, 1);
     }
-    console.check(results, merge);
+    if (delivery.download.ownSubmissions().size() < delivery.download.submissions().size()) {
+      // The shards haven't graded the repositories that lack this lab, so those are held.
+      assertThat(console.runAndAnswer(merge, results.folder)).isIn(0, 1);
+      console.check(results, delivery.options());
+    } else {
+      console.check(results, merge);
+    }
   }
 
   /** Appeals only a result that the part has, and that will count after the merge. */

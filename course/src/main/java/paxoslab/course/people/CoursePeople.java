@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.Hold;
@@ -64,7 +65,7 @@ public final class CoursePeople extends KnownPeople {
    * @param tables the mentions in each table or download
    * @param listed the class list
    * @param works the submissions
-   * @param assignments null in a list that the migration has yet to convert
+   * @param assignments null, like {@code given}, in a list that the migration has yet to convert
    */
   private record Saved(
       String format,
@@ -77,6 +78,7 @@ public final class CoursePeople extends KnownPeople {
       List<MixedUpResults.Entry> mixedUp,
       boolean hasClassList,
       @Nullable LabAssignments assignments,
+      @Nullable List<GivenTables.Cell> given,
       @Nullable JsonElement facts) {}
 
   private final SubmissionIndex submissions = new SubmissionIndex(this);
@@ -94,6 +96,7 @@ public final class CoursePeople extends KnownPeople {
   private List<Integer> classList = List.of();
 
   private LabAssignments assignments = new LabAssignments();
+  private final GivenTables givenTables = new GivenTables();
 
   /** True once a roster has listed the whole class. */
   private boolean hasClassList;
@@ -113,6 +116,7 @@ public final class CoursePeople extends KnownPeople {
       throw new CourseException(file + " was written by a newer version; update Paxos Lab");
     }
     CoursePeople people = saved.map(CoursePeople::of).orElseGet(CoursePeople::new);
+    people.givenTables.locateIn(results.root());
     PeopleFile.read(results.fileToRead(PeopleFile.NAME), people.questions);
     return people;
   }
@@ -129,6 +133,7 @@ public final class CoursePeople extends KnownPeople {
     people.questions.addAll(saved.answers);
     people.classList = saved.listed;
     people.savedFacts = saved.facts;
+    Stream.ofNullable(saved.given).flatMap(List::stream).forEach(people.givenTables::addIfAbsent);
     people.assignments = Objects.requireNonNullElse(saved.assignments, people.assignments);
     saved.works.forEach(people.submissions::put);
     people.hasClassList = saved.hasClassList;
@@ -168,6 +173,7 @@ public final class CoursePeople extends KnownPeople {
             List.copyOf(mixedUp.entries),
             hasClassList,
             assignments,
+            givenTables.all(),
             facts);
     return (new Gson().toJson(saved) + "\n").getBytes(StandardCharsets.UTF_8);
   }
@@ -186,6 +192,10 @@ public final class CoursePeople extends KnownPeople {
     rows.stream().filter(row -> !alreadyListed.contains(personOf(row))).forEach(updated::add);
     classList = updated;
     hasClassList |= replaces && rows.stream().anyMatch(this::identifiesPerson);
+  }
+
+  public GivenTables givenTables() {
+    return givenTables;
   }
 
   public LabAssignments assignments() {

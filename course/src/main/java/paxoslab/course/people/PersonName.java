@@ -28,7 +28,7 @@ public final class PersonName {
   /** Names with more words are only rotated, because they have too many permutations. */
   private static final int MAX_PERMUTED_WORDS = 4;
 
-  private static final int MAX_JOINED_WORDS = 6;
+  static final int MAX_JOINED_WORDS = 6;
 
   private PersonName() {}
 

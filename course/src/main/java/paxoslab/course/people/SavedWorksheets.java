@@ -48,9 +48,10 @@ public record SavedWorksheets(ResultFolder results) {
    */
   public void save(Worksheet sheet) throws IOException {
     List<Worksheet> earlier = all();
-    if (!earlier.isEmpty()
-        && earlier.get(0).isChecked()
-        && Files.mismatch(file(earlier.get(0)), file(sheet)) < 0) {
+    // The order of Moodle's worksheets is in LabAssignments.
+    if (earlier.stream()
+        .limit(sheet.isFromMoodle() ? earlier.size() : 1)
+        .anyMatch(old -> old.isChecked() && old.digest().equals(sheet.digest()))) {
       return;
     }
     int number = files().stream().mapToInt(SavedWorksheets::sequenceNumber).max().orElse(0) + 1;

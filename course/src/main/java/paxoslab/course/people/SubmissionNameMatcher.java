@@ -2,11 +2,13 @@ package paxoslab.course.people;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import paxoslab.course.RosterColumn;
@@ -35,11 +37,16 @@ final class SubmissionNameMatcher {
   private final Map<Clue, Set<Integer>> people = new HashMap<>();
   private final Map<Integer, Set<String>> names = new HashMap<>();
 
+  /** A number this short is more likely a lab's or a group's than a student's id. */
+  private static final Pattern SHORT_NUMBER = Pattern.compile("\\d{1,2}");
+
+  private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}]+");
+
   /**
    * The people whom a submission's name may refer to.
    *
    * @param rank lower is more reliable
-   * @param isTeam true if a roster lists all of them as its authors
+   * @param isTeam true if a roster lists all of them as its authors, or the name has each of them
    */
   record Match(Set<Integer> people, int rank, boolean isTeam) {
     /** True if the staff must confirm the match. */
@@ -86,6 +93,10 @@ final class SubmissionNameMatcher {
     Match best = new Match(Set.of(), Integer.MAX_VALUE, false);
     for (String submission : submissions) {
       Match found = find(submission);
+      if (found.rank > NORMALIZED_IDENTIFIER && found.rank != WHOLE_NAME) {
+        Set<Integer> partners = findPartners(submission);
+        found = partners.isEmpty() ? found : new Match(partners, found.rank, /* isTeam= */ true);
+      }
       best = found.rank < best.rank ? found : best;
     }
     return best;
@@ -133,6 +144,41 @@ final class SubmissionNameMatcher {
     return namesakes.isEmpty()
         ? findAmongWords(submission)
         : new Match(namesakes, WHOLE_NAME, false);
+  }
+
+  /**
+   * The students in a name such as {@code aash-bbirch}; empty unless different words name several.
+   * Words that are part of another student's login or name don't count.
+   */
+  private Set<Integer> findPartners(String submission) {
+    // Of an address, only the part before the @ is personal.
+    String folded = RosterColumn.foldCase(submission).replaceAll("@[\\p{L}\\p{N}.]+", "");
+    List<MatchResult> words = WORD.matcher(folded).results().toList();
+    Map<Integer, Set<String>> wordsByPerson = new HashMap<>();
+    for (int from = 0; from < words.size(); from++) {
+      for (int to = from; to < words.size(); to++) {
+        String text = folded.substring(words.get(from).start(), words.get(to).end());
+        Set<Integer> owners =
+            new HashSet<>(SHORT_NUMBER.matcher(text).matches() ? Set.of() : get(IDENTIFIER, text));
+        if (to - from < PersonName.MAX_JOINED_WORDS) {
+          PersonName.normalizedForms(text).forEach(name -> owners.addAll(get(WHOLE_NAME, name)));
+        }
+        for (int owner : owners) {
+          words
+              .subList(from, to + 1)
+              .forEach(word ->
+                  wordsByPerson.computeIfAbsent(owner, key -> new HashSet<>()).add(word.group()));
+        }
+      }
+    }
+    List<Set<String>> all = List.copyOf(wordsByPerson.values());
+    wordsByPerson
+        .values()
+        .removeIf(own ->
+            all.stream().anyMatch(other -> other.size() > own.size() && other.containsAll(own)));
+    return Set.copyOf(wordsByPerson.values()).size() > 1
+        ? new TreeSet<>(wordsByPerson.keySet())
+        : Set.of();
   }
 
   /** Matches only a whole address, so ann@uni.example is not found in joann@uni.example. */

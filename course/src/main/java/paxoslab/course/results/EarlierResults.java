@@ -22,6 +22,19 @@ public record EarlierResults(ResultFolder results) {
 
   private static final String OPEN_MARKER = ".open";
 
+  private static final String RESTORED_MARKER = ".restored";
+
+  /**
+   * True if a folder's results have been brought back. Doing so again would undo later commands.
+   */
+  public static boolean wasRestored(ResultFolder backup) {
+    return Files.exists(backup.root().resolve(RESTORED_MARKER));
+  }
+
+  public static void markRestored(ResultFolder backup) throws IOException {
+    WholeFile.write(backup.root().resolve(RESTORED_MARKER), "");
+  }
+
   private Path parentFolder() {
     return results.root().resolve("earlier");
   }

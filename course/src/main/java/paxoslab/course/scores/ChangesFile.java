@@ -74,14 +74,15 @@ public final class ChangesFile {
 
   /**
    * Adds the rows from a merged results folder, except those whose student and reason are here
-   * already.
+   * already, or that an earlier merge has brought.
    *
    * @return the rows that were left out although their points differ
    */
   public List<PointChange.Row> addAll(ChangesFile merged) {
     List<PointChange.Row> unmatched = new ArrayList<>(rows);
     List<PointChange.Row> conflicting = new ArrayList<>();
-    for (PointChange.Row row : merged.rows) {
+    for (PointChange.Row row :
+        merged.rows.stream().filter(any -> !corrected.wasMerged(any)).toList()) {
       Optional<PointChange.Row> existing =
           unmatched.stream()
               .filter(other ->
@@ -96,6 +97,8 @@ public final class ChangesFile {
       if (existing.isPresent()
           && !existing.get().change().signedPoints().equals(row.change().signedPoints())) {
         conflicting.add(row);
+      } else {
+        corrected.addMerged(row);
       }
     }
     return conflicting;

@@ -28,12 +28,16 @@ public final class CorrectedResults {
     /** By row, the {@link Grade#resultKey}s. */
     final Map<String, Set<String>> results = new TreeMap<>();
 
+    /** The rows that merges have brought, also if the staff have edited or deleted them since. */
+    final Set<String> merged = new TreeSet<>();
+
     /** See {@link Row#mayBeAmbiguous}. */
     final Set<String> mayBeAmbiguous = new TreeSet<>();
   }
 
   private final JsonRecord<Saved> file;
   private final Saved saved;
+  private final Set<String> mergedEarlier;
 
   /** The rows that were added or edited since the last command. */
   private final Set<String> newRows = new HashSet<>();
@@ -41,6 +45,7 @@ public final class CorrectedResults {
   CorrectedResults(ResultFolder folder) throws IOException {
     file = new JsonRecord<>(folder, ".changes.json", Saved.class);
     saved = file.read().orElseGet(Saved::new);
+    mergedEarlier = Set.copyOf(saved.merged);
   }
 
   /** The file that lets the rows of a folder keep their likeliest reading, by its path. */
@@ -63,6 +68,14 @@ public final class CorrectedResults {
 
   boolean has(Row row) {
     return saved.results.containsKey(row.key());
+  }
+
+  boolean wasMerged(Row row) {
+    return mergedEarlier.contains(row.key());
+  }
+
+  void addMerged(Row row) {
+    saved.merged.add(row.key());
   }
 
   void copy(Row row, CorrectedResults from) {

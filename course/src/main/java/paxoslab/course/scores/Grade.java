@@ -138,11 +138,13 @@ public record Grade(
   }
 
   public List<Hold> holds() {
+    Hold.Reason reason =
+        result.status() == GradeResult.Status.OUT_OF_TIME
+            ? Hold.Reason.OUT_OF_TIME
+            : Hold.Reason.UNUSABLE_RESULT;
     return isDecided()
         ? student.holds()
-        : student
-            .withHolds(List.of(new Hold(Hold.Reason.UNUSABLE_RESULT, result.shortReason())))
-            .holds();
+        : student.withHolds(List.of(new Hold(reason, result.shortReason()))).holds();
   }
 
   /** False if the result needs a review. A manual point change counts as that review. */

@@ -43,7 +43,9 @@ final class AuthorRecorder {
     for (RosterFile roster : context.rosters()) {
       List<Integer> rows = people.addTable(roster);
       rosterMentions.addAll(rows);
-      if (roster.listsTeams() && !roster.mayBePartial()) {
+      if (roster.listsTeams()
+          && !roster.mayBePartial()
+          && !context.history(roster).isRepeatedTeam(rows)) {
         facts.teamTables().remove(rows);
         facts.teamTables().add(rows);
       }
@@ -151,7 +153,7 @@ final class AuthorRecorder {
             return;
           }
           // A worksheet has the groups of the day of its export.
-          if (roster.isFromMoodle()) {
+          if (roster.isFromMoodle() || context.history(roster).isRepeatedTeam(stated)) {
             noticeIfKept(newest, stated);
           } else {
             replaceTeam(newest, stated).forEach(version -> version.hasCorrectedAuthors = true);

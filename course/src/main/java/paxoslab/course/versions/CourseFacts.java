@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.InstantJson;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.GivenTables;
 import paxoslab.course.people.SubmissionIndex;
 import paxoslab.course.people.SubmissionIndex.MergeMode;
 import paxoslab.course.results.ResultFolder;
@@ -240,8 +241,10 @@ public final class CourseFacts {
         }
       }
       people.assignments().addMissing(lab, other.people.assignments());
-      own.deadlines().addMissing(theirs.deadlines(), newIndexes);
-      own.freeDays().addMissing(theirs.freeDays(), newIndexes);
+      GivenTables.Reading merges = people.givenTables().readMerge(lab);
+      own.deadlines().addMissing(theirs.deadlines(), newIndexes, merges);
+      own.freeDays().addMissing(theirs.freeDays(), newIndexes, merges);
+      other.people.givenTables().ofLab(lab).forEach(people.givenTables()::addIfAbsent);
       theirs.teamTables().stream()
           .map(renumber)
           .filter(rows -> !own.teamTables().contains(rows))

@@ -7,29 +7,32 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
 import paxoslab.course.DownloadEntry;
-import paxoslab.course.RosterColumn;
 import paxoslab.course.Student;
 import paxoslab.course.StudentDetails;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.GivenTables.Novelty;
 import paxoslab.course.people.RosterEntry;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.versions.Statement.Source;
 import paxoslab.course.versions.SubmittedVersion.State;
 
 /**
- * Records the dates in one lab's rosters. A time belongs to an upload, and so to all its authors. A
- * deadline and free late days belong to a person.
+ * Records the dates in one lab's rosters. A time belongs to an upload, and so to all its authors.
+ * {@link PersonalDateRecorder} records the other dates.
  */
 final class DateRecorder {
   /** Names all submissions that have no time. */
@@ -43,8 +46,12 @@ final class DateRecorder {
   private final LabDates dates;
   private final Map<Integer, List<SubmittedVersion>> versionsByPerson;
 
+  private final Predicate<SubmittedVersion> isNew;
+  private final Set<Integer> hadFiles = new HashSet<>();
+
   /** Create it after the command's versions and authors are recorded. */
-  DateRecorder(LabDelivery context) {
+  DateRecorder(LabDelivery context, Predicate<SubmittedVersion> isNew) {
+    this.isNew = isNew;
     this.context = context;
     people = context.people();
     facts = context.facts();
@@ -52,25 +59,36 @@ final class DateRecorder {
     teams = new TeamNames(context.course(), context.lab());
     dates = new LabDates(context.course(), context.lab());
     versionsByPerson = facts.versionsByPerson(people);
+    facts.versions().stream()
+        .filter(isNew.negate())
+        .forEach(version -> hadFiles.add(people.personOf(version.author)));
   }
 
   /** Records the dates of a download, given the versions of each of its submissions. */
   void recordWithFiles(Map<Arrival, List<SubmittedVersion>> arrived) {
-    arrived.forEach((arrival, team) -> addTime(team, arrival.entries()));
+    arrived.forEach((arrival, team) -> addPlatformTime(team, arrival.entries()));
     boolean isFromMoodle =
         context.delivery().students().stream().anyMatch(DownloadEntry::isFromMoodle);
     Collection<List<SubmittedVersion>> uploads =
         byUpload(arrived.values().stream().flatMap(List::stream)).values();
     for (RosterFile roster : context.rosters()) {
       Map<Integer, List<Student>> rows = rowsByPerson(roster);
-      rows.forEach((person, ofPerson) -> addPersonalDates(person, ofPerson, roster));
+      rows.forEach(new PersonalDateRecorder(context, roster, hadFiles)::add);
       for (List<SubmittedVersion> team : uploads) {
         List<Student> teamRows = rowsOf(team, rows);
         if (roster.isFromMoodle() && !isFromMoodle) {
           // Mailed files don't get the time of the upload that they replace.
           teamRows.removeIf(row -> isFromPlatform(row) && hasTimeOfOtherUpload(row, team));
         }
-        addTime(team, teamRows);
+        Novelty novelty = noveltyOfTimes(teamRows, roster);
+        addPlatformTime(team, teamRows);
+        earliestTime(team, teamRows, Source.ROSTER)
+            .ifPresent(time -> team.forEach(version -> addStaffTime(version, time, novelty)));
+      }
+    }
+    for (SubmittedVersion version : facts.versions()) {
+      if (version.uploadedAgain != null) {
+        addPlatformTime(version, version.uploadedAgain);
       }
     }
     context.rosters().forEach(this::applyStarRow);
@@ -80,11 +98,12 @@ final class DateRecorder {
     Map<Integer, List<Student>> rows = rowsByPerson(roster);
     Map<Object, List<SubmittedVersion>> uploads = byUpload(facts.versions().stream());
     GroupChanges groupChanges = new GroupChanges(people, roster);
+    PersonalDateRecorder personalDates = new PersonalDateRecorder(context, roster, hadFiles);
     rows.forEach((person, ofPerson) -> {
       if (roster.isFromMoodle()) {
-        addPersonalDates(person, ofPerson, roster);
+        personalDates.add(person, ofPerson);
       } else {
-        correctPersonalDates(person, ofPerson, roster);
+        personalDates.correct(person, ofPerson);
       }
       for (Student row : ofPerson) {
         SubmittedVersion version = describedBy(row, person).orElse(null);
@@ -93,7 +112,9 @@ final class DateRecorder {
           List<Student> teamRows = new ArrayList<>(rowsOf(team, rows));
           teamRows.removeIf(
               teamRow -> groupChanges.hasOtherGroupsTime(teamRow, version.files.name()));
-          correctTime(team, teamRows, roster);
+          if (noveltyOfTimes(teamRows, roster) != Novelty.REPEATED) {
+            correctTime(team, teamRows, roster);
+          }
         } else if (row.submitted() != null && !roster.isFromMoodle()) {
           throw new CourseException(
               "%s: %s has a time, but no submission in this lab; give the table with the download"
@@ -120,105 +141,55 @@ final class DateRecorder {
     return rows;
   }
 
-  private void addPersonalDates(int person, List<Student> rows, RosterFile roster) {
-    deadlineIn(rows)
-        .filter(due -> !isOutdatedExtension(person, due))
-        .ifPresent(
-            due -> facts.deadlines().addIfNew(person, due.asDeadline(Source.ROSTER), people));
-    freeDaysIn(rows)
-        .ifPresent(days ->
-            facts.freeDays().addIfNew(person, new Statement<>(Source.ROSTER, days), people));
-    noticeKeptDeadline(person, rows, roster);
+  private Novelty noveltyOfTimes(List<Student> rows, RosterFile roster) {
+    return roster.hasStaffTimes() || roster.isFromPlatform()
+        ? context.history(roster).ofTimes(rows)
+        : Novelty.REPEATED;
   }
 
-  /** A platform only postpones, so a worksheet from before an extension doesn't take it back. */
-  private boolean isOutdatedExtension(int person, StatedDate due) {
-    Instant stated = due.in(zone);
-    return due.isExtension()
-        && stated != null
-        && facts.deadlines().of(person, people).stream()
-            .filter(known -> known.source() == Source.PLATFORM)
-            .flatMap(known -> Stream.ofNullable(known.value().in(zone)))
-            .anyMatch(stated::isBefore);
-  }
-
-  private void correctPersonalDates(int person, List<Student> rows, RosterFile roster) {
-    Optional<StatedDate> due = deadlineIn(rows);
-    if (due.isPresent() || roster.givenColumns().contains(RosterColumn.DUE)) {
-      facts.deadlines().correct(person, due.orElse(null), people);
+  /** A changed time replaces even a correction. One that has come before undoes nothing. */
+  private void addStaffTime(SubmittedVersion version, StatedDate time, Novelty novelty) {
+    boolean isChanged =
+        novelty == Novelty.EDITED || (novelty == Novelty.NEW && !version.hasHadTime(time, zone));
+    if (isChanged || version.time(zone).isEmpty()) {
+      Statement<StatedDate> stated = new Statement<>(Source.ROSTER, time);
+      withdraw(version, Source.CORRECTION);
+      withdraw(version, Source.STAR_ROW);
+      version.times.remove(stated);
+      version.times.add(stated);
     }
-    Optional<Integer> days = freeDaysIn(rows);
-    if (days.isPresent() || roster.givenColumns().contains(RosterColumn.LATE_DAYS)) {
-      facts.freeDays().correct(person, days.orElse(null), people);
-    }
-    noticeKeptDeadline(person, rows, roster);
+    version
+        .time(zone)
+        .filter(kept -> !kept.equals(time.in(zone)))
+        .ifPresent(kept ->
+            context.notice(
+                RecordingNotice.Kind.TIME_KEPT, version.files.name(), zone.format(kept)));
   }
 
-  private void noticeKeptDeadline(int person, List<Student> rows, RosterFile roster) {
-    Optional<Instant> stated = deadlineIn(rows).map(due -> due.in(zone));
-    if (roster.givenColumns().contains(RosterColumn.DUE)) {
-      facts
-          .deadlines()
-          .effective(person, people)
-          .map(statement -> statement.value().in(zone))
-          .filter(kept -> !stated.equals(Optional.of(kept)))
-          .ifPresent(kept ->
-              context.notice(
-                  RecordingNotice.Kind.DEADLINE_KEPT,
-                  people.student(person).nameWithIdentifier(),
-                  zone.format(kept)));
-    }
+  /** Adds the platform's time that came with an upload's files. */
+  private void addPlatformTime(
+      List<SubmittedVersion> team, List<? extends StudentDetails> sources) {
+    earliestTime(team, sources, Source.PLATFORM)
+        .ifPresent(time -> team.forEach(version -> addPlatformTime(version, time)));
   }
 
-  private Optional<StatedDate> deadlineIn(List<Student> rows) {
-    return ownRowsFirst(rows).flatMap(row -> StatedDate.deadlineIn(row, zone).stream()).findFirst();
-  }
-
-  private static Optional<Integer> freeDaysIn(List<Student> rows) {
-    return ownRowsFirst(rows).flatMap(row -> Stream.ofNullable(row.lateDays())).findFirst();
-  }
-
-  private static Stream<Student> ownRowsFirst(List<Student> rows) {
-    return rows.stream().sorted(Comparator.comparing(Student::namesOnlySubmission));
-  }
-
-  /** Adds the times that came with an upload's files. */
-  private void addTime(List<SubmittedVersion> team, List<? extends StudentDetails> sources) {
-    for (Source source : List.of(Source.PLATFORM, Source.ROSTER)) {
-      earliestTime(team, sources, source)
-          .ifPresent(time -> {
-            for (SubmittedVersion version : team) {
-              if (isNews(time, source, version)) {
-                version.times.add(new Statement<>(source, time));
-              }
-              Instant kept = version.time(zone).orElse(null);
-              if (source == Source.ROSTER && kept != null && !kept.equals(time.in(zone))) {
-                context.notice(
-                    RecordingNotice.Kind.TIME_KEPT, version.files.name(), zone.format(kept));
-              }
-            }
-          });
-    }
-  }
-
-  private boolean isNews(StatedDate time, Source source, SubmittedVersion version) {
+  private void addPlatformTime(SubmittedVersion version, StatedDate time) {
     // A correction can be withdrawn, so it must not hide what the downloads say.
     Instant current =
         Statement.effective(
-                version.times.stream()
-                    .filter(known -> known.source().compareTo(source) <= 0)
-                    .toList())
+                version.times.stream().filter(known -> known.source() == Source.PLATFORM).toList())
             .map(known -> known.value().in(zone))
             .orElse(null);
     Instant stated = time.in(zone);
-    if (version.hasHadTime(time, zone) || current == null || stated == null) {
-      return current == null && !version.hasHadTime(time, zone);
+    if (version.hasHadTime(time, zone)
+        || (current != null && (stated == null || isTimeOfOtherUpload(time, version)))) {
+      return;
+    } else if (current == null || stated == null) {
+      version.times.add(new Statement<>(Source.PLATFORM, time));
+      return;
     }
-    if (isTimeOfOtherUpload(time, version)) {
-      return false;
-    }
-    // A platform's new time for known files is that of another upload of the same bytes. The
-    // earlier one counts, unless other files came in between, or it is from an outdated worksheet.
+    // A new time for known files is that of another upload of the same bytes. The earlier one
+    // counts, unless other files came in between, or it is from an outdated worksheet.
     boolean isEarlier = stated.isBefore(current);
     Instant first = isEarlier ? stated : current;
     Instant last = isEarlier ? current : stated;
@@ -226,7 +197,14 @@ final class DateRecorder {
         otherUploads(version)
             .flatMap(other -> other.time(zone).stream())
             .anyMatch(other -> !other.isBefore(first) && other.isBefore(last));
-    return source == Source.ROSTER || isEarlier != wereReplaced;
+    if (isEarlier != wereReplaced) {
+      version.times.add(new Statement<>(Source.PLATFORM, time));
+    } else if (!isEarlier
+        && Stream.ofNullable(version.uploadedAgain)
+            .map(again -> again.in(zone))
+            .noneMatch(again -> again != null && again.isAfter(stated))) {
+      version.uploadedAgain = time;
+    }
   }
 
   private void correctTime(List<SubmittedVersion> team, List<Student> rows, RosterFile roster) {
@@ -271,18 +249,20 @@ final class DateRecorder {
             roster.file() + ": the row * takes only a time, in the column submitted");
       }
       StatedDate time = StatedDate.timeIn(row, zone).orElse(null);
+      boolean isRepeated = context.history(roster).ofTimes(List.of(row)) == Novelty.REPEATED;
       if (time != null) {
-        dateUndatedUploads(time);
-      } else if (!context.delivery().hasFiles()) {
+        dateUndatedUploads(time, isRepeated ? isNew : version -> true);
+      } else if (!context.delivery().hasFiles() && !isRepeated) {
         facts.versions().forEach(version -> withdraw(version, Source.STAR_ROW));
       }
     }
   }
 
-  private void dateUndatedUploads(StatedDate time) {
+  private void dateUndatedUploads(StatedDate time, Predicate<SubmittedVersion> isMeant) {
     for (List<SubmittedVersion> versions : versionsByPerson.values()) {
       dates
           .toDate(versions)
+          .filter(isMeant)
           .filter(undated -> undated.time(zone).isEmpty() && !dates.isKnownToBeOnTime(undated))
           .stream()
           .flatMap(undated -> versions.stream().filter(undated::isSameUpload))
@@ -293,15 +273,24 @@ final class DateRecorder {
   /** The earliest time that the platform, or else the staff, give for a team's upload. */
   private Optional<StatedDate> earliestTime(
       List<SubmittedVersion> team, List<? extends StudentDetails> sources, Source source) {
-    return sources.stream()
-        .filter(details -> isFromPlatform(details) == (source == Source.PLATFORM))
-        .flatMap(details -> StatedDate.timeIn(details, zone).stream())
-        // Canvas's numbers show that two uploads can't have the same time, so that row is outdated.
+    List<StatedDate> times =
+        sources.stream()
+            .filter(details -> isFromPlatform(details) == (source == Source.PLATFORM))
+            .flatMap(details -> StatedDate.timeIn(details, zone).stream())
+            .sorted(
+                Comparator.comparing(
+                    time -> Objects.requireNonNullElse(time.in(zone), Instant.MAX)))
+            .toList();
+    // Canvas's numbers show that two uploads can't have the same time, so such a row is outdated.
+    // But if it is the only one for files that have a time, the staff are dating them back.
+    boolean isDated = team.stream().allMatch(version -> version.time(zone).isPresent());
+    return times.stream()
         .filter(time ->
             team.stream()
                 .noneMatch(
                     version -> version.uploadNumber != null && isTimeOfOtherUpload(time, version)))
-        .min(Comparator.comparing(time -> Objects.requireNonNullElse(time.in(zone), Instant.MAX)));
+        .findFirst()
+        .or(() -> times.stream().filter(time -> isDated).findFirst());
   }
 
   private static boolean isFromPlatform(StudentDetails details) {

@@ -42,6 +42,17 @@ public record Delivery(
         origins);
   }
 
+  /** These submissions as ones of a lab, whatever they contain. */
+  public Delivery forLab(String lab) {
+    return new Delivery(
+        submissions.stream().map(submission -> submission.withLab(lab)).toList(),
+        students,
+        rosters,
+        regraded,
+        firstSeen,
+        origins);
+  }
+
   /** True also for a shard whose share is empty. */
   public boolean hasFiles() {
     return !students.isEmpty();

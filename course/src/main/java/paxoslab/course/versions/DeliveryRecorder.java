@@ -1,12 +1,16 @@
 package paxoslab.course.versions;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -15,6 +19,7 @@ import paxoslab.course.CourseException;
 import paxoslab.course.DownloadEntry;
 import paxoslab.course.Student;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.GivenTables;
 import paxoslab.course.people.RosterEntry;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SubmissionIndex;
@@ -23,7 +28,7 @@ import paxoslab.course.people.Worksheet;
 /**
  * Adds a {@link Delivery}, the submissions and rosters that one grading command brings, to the
  * saved {@link CourseFacts}. Rosters that come with files describe those files. Without files, the
- * staff's own tables are corrections.
+ * staff's own tables are corrections. What a file has stated before changes nothing.
  *
  * <p>It updates the class list, and then has each lab's facts updated: {@link AuthorRecorder}
  * decides whose the submissions are, {@link VersionRecorder} adds a version for each author, and
@@ -43,6 +48,12 @@ public final class DeliveryRecorder {
 
   private final Set<RecordingNotice> notices = new LinkedHashSet<>();
 
+  /** The rosters that have been given before, for any lab. */
+  private final Set<Path> repeated = new HashSet<>();
+
+  /** By each roster with resolved names, the roster as it was read. */
+  private final Map<RosterFile, RosterFile> asWritten = new IdentityHashMap<>();
+
   public DeliveryRecorder(CourseFacts facts, Delivery delivery, @Nullable String namedLab) {
     this.facts = facts;
     this.people = facts.people;
@@ -52,6 +63,13 @@ public final class DeliveryRecorder {
 
   /** Records the delivery with its parsed rosters. */
   public List<RecordingNotice> record(List<RosterFile> rosters) throws IOException {
+    for (RosterFile roster : rosters) {
+      GivenTables.Reading reading =
+          people.givenTables().read(null, roster.file(), /* submissions= */ "");
+      if (RosterHistory.recordTable(roster, reading) == GivenTables.Novelty.REPEATED) {
+        repeated.add(roster.file());
+      }
+    }
     // Class lists come first and dates last, so that a table can use the names in the others.
     List<RosterFile> sorted =
         Stream.concat(
@@ -70,15 +88,29 @@ public final class DeliveryRecorder {
     return List.copyOf(notices);
   }
 
+  /**
+   * True for one of the recorded rosters if its file has been given before, and not edited since.
+   */
+  public boolean isRepeated(Path roster) {
+    return repeated.contains(roster);
+  }
+
+  private RosterFile resolveNames(
+      RowNames names, RosterFile written, @Nullable String lab, boolean replacesClassList) {
+    RosterFile resolved = names.add(written, lab, replacesClassList, isRepeated(written.file()));
+    asWritten.put(resolved, written);
+    return resolved;
+  }
+
   private void recordDownload(List<RosterFile> written) throws IOException {
     Set<Integer> unidentified = people.unidentifiedMentions();
     RowNames names = new RowNames(facts, delivery);
     List<RosterFile> rosters = new ArrayList<>();
     for (RosterFile roster : written) {
-      rosters.add(names.add(roster, /* lab= */ null, /* replacesClassList= */ rosters.isEmpty()));
+      rosters.add(
+          resolveNames(names, roster, /* lab= */ null, /* replacesClassList= */ rosters.isEmpty()));
     }
 
-    // If no files have the named lab, it is the wrong one, and the rosters aren't about it either.
     List<String> labs =
         facts.labs().stream()
             .filter(lab ->
@@ -102,7 +134,7 @@ public final class DeliveryRecorder {
       Map<Arrival, List<Integer>> teams = new LinkedHashMap<>();
       authors.resolve().forEach(arrival -> teams.put(arrival, authors.record(arrival)));
       Map<Arrival, List<SubmittedVersion>> arrived = versions.record(teams);
-      new DateRecorder(context).recordWithFiles(arrived);
+      new DateRecorder(context, versions::isNew).recordWithFiles(arrived);
       versions.order(arrived);
       context.rosters().forEach(roster -> names.requireKnownWithFiles(roster, lab));
     }
@@ -121,7 +153,8 @@ public final class DeliveryRecorder {
     }
     RowNames names = new RowNames(facts, delivery);
     RosterFile roster =
-        names.add(
+        resolveNames(
+            names,
             written,
             lab,
             /* replacesClassList= */ isFirst && (lab == null || !written.listsTeams()));
@@ -141,7 +174,15 @@ public final class DeliveryRecorder {
     LabDelivery context = context(lab, List.of(roster));
     new AuthorRecorder(context, unidentified).correct(roster);
     names.requireKnown(roster, lab, unidentified);
-    new DateRecorder(context).recordWithoutFiles(roster);
+    new DateRecorder(context, /* isNew= */ version -> false).recordWithoutFiles(roster);
+    RosterHistory history = context.history(roster);
+    // A platform's new export is news even if its dates are the same.
+    if (history.isRepetition() && (history.isRepeatedTable() || !roster.isFromPlatform())) {
+      context.notice(
+          RecordingNotice.Kind.TABLE_REPEATED,
+          String.valueOf(roster.file().getFileName()),
+          "unchanged");
+    }
   }
 
   private static void requireNoWorksheet(RosterFile roster) {
@@ -160,11 +201,19 @@ public final class DeliveryRecorder {
 
   /** A worksheet belongs to the lab with which it is given. */
   private LabDelivery context(String lab, List<RosterFile> rosters) throws IOException {
+    IdentityHashMap<RosterFile, RosterHistory> histories = new IdentityHashMap<>();
     for (RosterFile roster : rosters) {
-      if (roster.isFromMoodle()) {
+      RosterHistory history =
+          new RosterHistory(
+              Objects.requireNonNull(asWritten.get(roster)),
+              roster,
+              people.givenTables().read(lab, roster.file(), delivery.key()),
+              people);
+      histories.put(roster, history);
+      if (roster.isFromMoodle() && !history.isRepeatedTable()) {
         people.assignments().assign(lab, Worksheet.read(roster.file()).orElseThrow());
       }
     }
-    return new LabDelivery(facts, lab, delivery, rosters, notices);
+    return new LabDelivery(facts, lab, delivery, rosters, histories, notices);
   }
 }

@@ -83,6 +83,12 @@ public record InspectedSubmission(
     return inspected;
   }
 
+  InspectedSubmission withLab(String lab) {
+    Set<String> all = new TreeSet<>(labs);
+    all.add(lab);
+    return new InspectedSubmission(name, digest, isFolder, all, hasSolution, whyUnclear);
+  }
+
   public SubmissionId id() {
     return new SubmissionId(name, digest);
   }

@@ -1,6 +1,8 @@
 package paxoslab.course.versions;
 
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import paxoslab.course.CourseZone;
 import paxoslab.course.people.CoursePeople;
@@ -10,6 +12,7 @@ import paxoslab.course.people.RosterFile;
  * What one command brings for one lab. The recorders of authors, versions and dates share it.
  *
  * @param rosters the command's, or one that came without files
+ * @param histories of those rosters
  * @param notices collects what the staff should know
  */
 record LabDelivery(
@@ -17,7 +20,11 @@ record LabDelivery(
     String lab,
     Delivery delivery,
     List<RosterFile> rosters,
+    IdentityHashMap<RosterFile, RosterHistory> histories,
     Set<RecordingNotice> notices) {
+  RosterHistory history(RosterFile roster) {
+    return Objects.requireNonNull(histories.get(roster));
+  }
 
   LabFacts facts() {
     return course.lab(lab);

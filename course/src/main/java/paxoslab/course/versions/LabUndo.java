@@ -9,6 +9,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.InstantJson;
+import paxoslab.course.people.GivenTables;
 import paxoslab.course.people.SubmissionIndex;
 import paxoslab.course.people.SubmissionIndex.LabSubmission;
 import paxoslab.course.results.EarlierResults;
@@ -26,13 +27,15 @@ public record LabUndo(Snapshot before, Snapshot after) {
     private final LabFacts facts;
     private final List<LabSubmission> index;
 
-    /** Null in the record of a folder before version 3. */
+    // Both are null in the record of a folder before version 3.
     private final @Nullable List<String> worksheets;
+    private final @Nullable List<GivenTables.Cell> given;
 
     public Snapshot(CourseFacts course, String lab) {
       facts =
           InstantJson.GSON.fromJson(InstantJson.GSON.toJsonTree(course.lab(lab)), LabFacts.class);
       index = course.people.submissions().inLab(lab);
+      given = course.people.givenTables().ofLab(lab);
       worksheets = List.copyOf(course.people.assignments().worksheetsOf(lab));
     }
   }
@@ -82,6 +85,9 @@ public record LabUndo(Snapshot before, Snapshot after) {
     facts.freeDays().undo(before.facts.freeDays(), after.facts.freeDays());
     undo(facts.teamTables(), before.facts.teamTables(), after.facts.teamTables());
     course.people.submissions().undo(before.index, after.index);
+    if (before.given != null && after.given != null) {
+      course.people.givenTables().undo(before.given, after.given);
+    }
     if (before.worksheets != null && after.worksheets != null) {
       undo(course.people.assignments().worksheetsOf(lab), before.worksheets, after.worksheets);
     }
@@ -106,6 +112,7 @@ public record LabUndo(Snapshot before, Snapshot after) {
     version.state = State.SET_ASIDE;
     version.lastVerdict = VersionVerdict.SET_ASIDE;
     version.times.clear();
+    version.uploadedAgain = null;
     version.isPunctual = false;
     version.statedTeams.clear();
   }

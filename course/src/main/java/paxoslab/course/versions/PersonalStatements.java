@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.GivenTables;
 import paxoslab.course.versions.Statement.Source;
 
 /** What was stated about one setting of a lab's students, such as their deadline, oldest first. */
@@ -34,6 +35,13 @@ record PersonalStatements<T>(List<Entry<T>> entries) {
     }
   }
 
+  /** Makes a statement the person's last one. */
+  void addLast(int person, Statement<T> statement, CoursePeople people) {
+    entries.removeIf(
+        entry -> entry.statement.equals(statement) && people.personOf(entry.student) == person);
+    entries.add(new Entry<>(person, statement));
+  }
+
   /** Replaces a person's correction; null only withdraws it. */
   void correct(int person, @Nullable T value, CoursePeople people) {
     entries.removeIf(entry ->
@@ -49,10 +57,13 @@ record PersonalStatements<T>(List<Entry<T>> entries) {
 
   /**
    * Adds those of another folder that are missing here, given the index of each of its mentions.
+   * One that an earlier merge has brought stays out, because it has been replaced since.
    */
-  void addMissing(PersonalStatements<T> other, List<Integer> newIndexes) {
+  void addMissing(
+      PersonalStatements<T> other, List<Integer> newIndexes, GivenTables.Reading merges) {
     other.entries.stream()
         .map(entry -> new Entry<>(newIndexes.get(entry.student), entry.statement))
+        .filter(entry -> merges.record(entry.toString(), "") != GivenTables.Novelty.REPEATED)
         .filter(entry -> !entries.contains(entry))
         .forEach(entries::add);
   }

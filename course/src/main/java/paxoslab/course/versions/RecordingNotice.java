@@ -8,6 +8,7 @@ package paxoslab.course.versions;
 public record RecordingNotice(String lab, Kind kind, String subject, String detail) {
   /** What happened. */
   public enum Kind {
+    TABLE_REPEATED,
     AUTHORS_CORRECTED,
     AUTHORS_KEPT,
 

@@ -39,9 +39,11 @@ final class RowNames {
    * Adds a table's students, and returns the table with each name under the column that it means.
    *
    * @param lab the lab whose submissions the names may mean; null if they are all students'
+   * @param isRepeated true if the file has been given before, so that a newer class list stays
    */
-  RosterFile add(RosterFile written, @Nullable String lab, boolean replacesClassList) {
-    if (!delivery.hasFiles()) {
+  RosterFile add(
+      RosterFile written, @Nullable String lab, boolean replacesClassList, boolean isRepeated) {
+    if (!delivery.hasFiles() && !isRepeated) {
       MistypedColumnCheck.check(written, people);
     }
     RosterFile table = written;
@@ -56,7 +58,9 @@ final class RowNames {
       table = table.withRows(people::withNameAsIdentifier);
     }
     mentionsBefore.put(table, people.mentionCount());
-    people.updateClassList(table, replacesClassList);
+    if (!isRepeated || (replacesClassList && !people.hasClassList())) {
+      people.updateClassList(table, replacesClassList);
+    }
     return table;
   }
 

@@ -66,6 +66,11 @@ final class SubmittedVersion {
   /** What was stated about when it was submitted, oldest first. */
   final List<Statement<StatedDate>> times = new ArrayList<>();
 
+  /**
+   * The platform's time of a later upload of the same files, which counts if others came between.
+   */
+  @Nullable StatedDate uploadedAgain;
+
   /** See {@link Student#replyTo}. */
   String replyTo = "";
 

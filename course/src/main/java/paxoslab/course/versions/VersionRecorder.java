@@ -2,14 +2,20 @@ package paxoslab.course.versions;
 
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.course.CourseZone;
 import paxoslab.course.people.CoursePeople;
+import paxoslab.course.people.SubmissionIndex.LabSubmission;
 import paxoslab.course.versions.SubmittedVersion.State;
 
 /**
@@ -25,7 +31,18 @@ final class VersionRecorder {
   /** False if the files count for several labs, so that Canvas's marks may be about another. */
   private final boolean isOnlyLab;
 
+  /** The lab's entries in the index before this download. */
+  private final List<LabSubmission> indexBefore;
+
+  /** The versions that the command has added, brought back, or chosen with {@code --regrade}. */
+  private final Set<SubmittedVersion> added = new HashSet<>();
+
+  /** The time and Canvas's number that each version had when it arrived. */
+  private final Map<SubmittedVersion, List<Object>> datesBefore = new HashMap<>();
+
+  /** Create it before the download's authors are resolved. */
   VersionRecorder(LabDelivery context, boolean isOnlyLab) {
+    indexBefore = context.people().submissions().inLab(context.lab());
     this.context = context;
     this.isOnlyLab = isOnlyLab;
     people = context.people();
@@ -46,7 +63,46 @@ final class VersionRecorder {
       }
       arrived.put(team.getKey(), versions);
     }
+    groupAsDownload(arrived);
     return arrived;
+  }
+
+  boolean isNew(SubmittedVersion version) {
+    return added.contains(version);
+  }
+
+  /**
+   * Two submissions of a student in one download hold their grade. Files that come again neither
+   * start nor end that by themselves, so they stay with the download that they had.
+   */
+  private void groupAsDownload(Map<Arrival, List<SubmittedVersion>> arrived) {
+    Set<Integer> withNewFiles =
+        arrived.values().stream()
+            .flatMap(List::stream)
+            .filter(version -> isNew(version) || version.lastVerdict == null)
+            .map(version -> people.personOf(version.author))
+            .collect(Collectors.toSet());
+    Map<Integer, List<SubmittedVersion>> byPerson = facts.versionsByPerson(people);
+    Set<String> staying = new HashSet<>();
+    arrived.forEach((arrival, team) -> {
+      Set<Integer> authors = people.peopleOf(SubmittedVersion.authorsOf(team));
+      boolean hasRival =
+          authors.stream()
+              .anyMatch(author ->
+                  byPerson.getOrDefault(author, List.of()).stream()
+                          .filter(SubmittedVersion::wasCounting)
+                          .count()
+                      > 1);
+      if (withNewFiles.isEmpty() || (hasRival && Collections.disjoint(authors, withNewFiles))) {
+        staying.add(arrival.name());
+      } else {
+        team.forEach(version -> version.downloads.add(downloadKey));
+      }
+    });
+    people
+        .submissions()
+        .restoreDownloads(
+            indexBefore.stream().filter(old -> staying.contains(old.name())).toList());
   }
 
   private SubmittedVersion record(Arrival arrival, int author, List<SubmittedVersion> ofStudent) {
@@ -55,8 +111,7 @@ final class VersionRecorder {
             .filter(known -> known.files.equals(arrival.submission().id()))
             .findFirst()
             .orElseGet(() -> add(arrival, author, ofStudent));
-    version.downloads.add(downloadKey);
-
+    datesBefore.putIfAbsent(version, datesOf(version));
     if (version.repairOf == null) {
       version.repairOf = arrival.origin().repairOf();
     }
@@ -76,11 +131,17 @@ final class VersionRecorder {
       version.replyTo = arrival.entry().replyTo();
       version.isPunctual |= isOnlyLab && arrival.origin().isPunctual();
     }
-    if (version.state != State.OVERRULED
+    if (version.state == State.SET_ASIDE
+        || version.state == State.REMOVED
         || context.delivery().regraded().contains(arrival.name())) {
       version.state = State.ACTIVE;
+      added.add(version);
     }
     return version;
+  }
+
+  private List<Object> datesOf(SubmittedVersion version) {
+    return List.of(version.time(context.zone()), Optional.ofNullable(version.uploadNumber));
   }
 
   private static boolean hasUploadBetween(
@@ -128,11 +189,13 @@ final class VersionRecorder {
       version.state = original.state;
     }
     ofStudent.add(version);
+    added.add(version);
     return version;
   }
 
   /**
-   * Records which versions were given last, and which the staff chose. Their times must be known.
+   * Records which versions were given last, and which the staff chose. Their times must be known. A
+   * known version keeps its place, unless its new date shows that it is the newest.
    */
   void order(Map<Arrival, List<SubmittedVersion>> arrived) {
     Map<Integer, List<SubmittedVersion>> byPerson = facts.versionsByPerson(people);
@@ -142,6 +205,9 @@ final class VersionRecorder {
       List<SubmittedVersion> others =
           new ArrayList<>(byPerson.getOrDefault(people.personOf(version.author), List.of()));
       others.removeIf(other -> !other.isActive() || other.equals(version));
+      boolean keepsPlaceOfUpload =
+          !regraded.contains(version.files.name())
+              && others.stream().anyMatch(version::isSameUpload);
       for (SubmittedVersion other : others) {
         if (other.isSameUpload(version)) {
           // The staff have made a repair, or deleted it.
@@ -150,23 +216,19 @@ final class VersionRecorder {
           other.state = State.OVERRULED;
         }
       }
-      if (version.isActive()
-          && others.stream().noneMatch(other -> other.isActive() && staysBehind(version, other))) {
+      others.removeIf(other -> !other.isActive());
+      CourseZone zone = context.zone();
+      boolean isLast =
+          isNew(version)
+              ? others.stream().noneMatch(other -> version.isOlderThan(other, zone))
+              : !datesOf(version).equals(datesBefore.get(version))
+                  && others.stream().allMatch(other -> other.isOlderThan(version, zone));
+      if (version.isActive() && isLast && !keepsPlaceOfUpload) {
         givenLast.add(version);
       }
     }
     facts.versions().removeAll(givenLast);
     facts.versions().addAll(givenLast);
-  }
-
-  /**
-   * The staff may date a resubmission back to the first upload, whose download must not undo that.
-   */
-  private boolean staysBehind(SubmittedVersion version, SubmittedVersion other) {
-    CourseZone zone = context.zone();
-    return version.isOlderThan(other, zone)
-        || (other.times.stream().anyMatch(time -> time.source() == Statement.Source.CORRECTION)
-            && version.time(zone).equals(other.time(zone)));
   }
 
   private boolean isAlsoRegraded(SubmittedVersion version, Set<String> regraded) {
