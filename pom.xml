@@ -333,6 +333,7 @@
                 </requireJavaVersion>
                 <requireMavenVersion>
                   <version>3.10</version>
+                  <message>Paxos Lab needs Maven 3.10 or newer, and this is ${maven.version}. Unpack the binary zip from https://maven.apache.org/download.cgi, and put its folder bin first on the PATH. See docs/student/jdk.md.</message>
                 </requireMavenVersion>
               </rules>
             </configuration>

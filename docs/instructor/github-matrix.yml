@@ -3,7 +3,8 @@
 # Copy it to .github/workflows/grade.yml of a repository that staff alone can read, with the lab at
 # the top, the submissions in submissions/, and names and submission times in roster.csv, without
 # which a late penalty holds the grades. LAB_SECRET_SEED is one of its secrets. The lab's .gitignore
-# ignores submissions/, so commit it with "git add --force submissions".
+# ignores both, so commit them with "git add --force submissions roster.csv". The lab's own action
+# "toolchain" installs the JDK and Maven.
 #
 # Each run starts with empty results: it grades everything again, and knows no earlier version,
 # extension or adjustment.
@@ -28,11 +29,7 @@ jobs:
         shard: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: "25"
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - name: Sandbox
         run: sudo apt-get update && sudo apt-get install -y bubblewrap
       - name: Let the sandbox start
@@ -56,11 +53,7 @@ jobs:
     runs-on: ubuntu-24.04
     steps:
       - uses: actions/checkout@v7
-      - uses: actions/setup-java@v6
-        with:
-          distribution: temurin
-          java-version: "25"
-          cache: maven
+      - uses: ./.github/actions/toolchain
       - uses: actions/download-artifact@v8
         with:
           pattern: part*

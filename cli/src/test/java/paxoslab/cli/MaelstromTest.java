@@ -14,7 +14,9 @@ import java.io.StringWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -59,13 +61,19 @@ class MaelstromTest {
     assertThat(type(ask("n0", "{\"type\": \"write\", \"key\": 7, \"value\": [1]}")))
         .isEqualTo("write_ok");
     assertThat(ask("n0", "{\"type\": \"read\", \"key\": 7}").get("value")).hasToString("[1]");
-    assertThat(ask("n0", "{\"type\": \"cas\", \"key\": 7, \"from\": 1, \"to\": 2}").get("code"))
-        .hasToString("10");
+    String cas = "{\"type\": \"cas\", \"key\": %d, \"from\": %s, \"to\": %s}";
+    assertThat(ask("n0", cas.formatted(7, "1", "2")).get("code")).hasToString("22");
+    assertThat(ask("n0", cas.formatted(8, "1", "2")).get("code")).hasToString("20");
+    assertThat(ask("n0", "{\"type\": \"read\", \"key\": 8}").get("code")).hasToString("20");
+    assertThat(type(ask("n0", cas.formatted(7, "[1]", "\"a\\nb\"")))).isEqualTo("cas_ok");
+    assertThat(type(ask("n0", cas.formatted(7, "\"a\\nb\"", "[1]")))).isEqualTo("cas_ok");
+    assertThat(ask("n0", "{\"type\": \"txn\"}").get("code")).hasToString("10");
     String malformed =
         """
         {"type": "write", "key": 7}
         {"type": "write", "value": 7}
         {"type": "read"}
+        {"type": "cas", "key": 7, "to": 1}
         {"key": 7}
         {"type": {}}
         {"type": "PrepareArgs", "letter": "?"}
@@ -141,6 +149,17 @@ class MaelstromTest {
       JsonObject read = ask("n" + (value + 1) % 3, "{\"type\": \"read\", \"key\": 1}");
       assertThat(read.get("value").getAsInt()).isEqualTo(value);
     }
+
+    for (String node : nodes.keySet()) {
+      post(node, "{\"type\": \"cas\", \"key\": 1, \"from\": 19, \"to\": \"%s\"}".formatted(node));
+    }
+    List<String> outcomes = new ArrayList<>();
+    for (int i = 0; i < nodes.size(); i++) {
+      JsonObject answer = answers.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+      assertThat(answer).isNotNull();
+      outcomes.add(answer.has("code") ? answer.get("code").toString() : type(answer));
+    }
+    assertThat(outcomes).as("concurrent attempts").containsExactlyInAnyOrder("cas_ok", "22", "22");
   }
 
   private static String type(JsonObject body) {
@@ -206,7 +225,7 @@ class MaelstromTest {
     }
   }
 
-  private JsonObject ask(String node, String text) throws Exception {
+  private void post(String node, String text) throws IOException {
     JsonObject body = JsonParser.parseString(text).getAsJsonObject();
     body.addProperty("msg_id", ++lastId);
     JsonObject message = new JsonObject();
@@ -214,6 +233,10 @@ class MaelstromTest {
     message.addProperty("dest", node);
     message.add("body", body);
     send(inputs.get(node), message);
+  }
+
+  private JsonObject ask(String node, String text) throws Exception {
+    post(node, text);
     JsonObject answer = answers.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
     assertThat(answer).as("an answer of " + node).isNotNull();
     assertThat(answer.get("in_reply_to").getAsInt()).isEqualTo(lastId);

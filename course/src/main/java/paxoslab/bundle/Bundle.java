@@ -94,7 +94,7 @@ public record Bundle(
     }
     for (Map.Entry<String, byte[]> page : files.entrySet()) {
       if (page.getKey().endsWith(".md")) {
-        String text = FileTexts.decode(page.getValue());
+        String text = MarkdownComments.remove(FileTexts.decode(page.getValue()));
         page.setValue(untaught.filterPage(page.getKey(), text).getBytes(StandardCharsets.UTF_8));
       }
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.results.GradeResult.FailureReport;
 import paxoslab.course.results.GradeResult.PartFailure;
@@ -25,9 +26,10 @@ import paxoslab.rules.Rules;
  * @param hints how much the course reveals about a failure
  * @param staff true if the readers are staff, whose commands must name the submission because they
  *     would otherwise run another solution
+ * @param canRun true for the id of a test that the readers have
  * @param results the folder with the traces and diagrams
  */
-record BugHtml(Hints hints, boolean staff, ResultFolder results) {
+record BugHtml(Hints hints, boolean staff, Predicate<String> canRun, ResultFolder results) {
   /** A link to a bug's report, which browsers expand when following it. */
   static String link(int number, String text) {
     return "<a href=\"#mistake-%d\">%s</a>".formatted(number, GradeHtml.escape(text));
@@ -54,7 +56,20 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
     }
     String download =
         report == null || report.trace() == null ? "" : traceDownload(grade, report.trace());
-    out.append(download.isEmpty() ? rerunCommand(bug.first().lesson(), failure.seed()) : download);
+    out.append(download);
+    String test = bug.first().lesson();
+    GradedPart graded = grade.result().graded();
+    boolean isOnOtherBase = graded != null && graded.isOnOtherPeers();
+    if (!canRun.test(test)) {
+      out.append(GradeHtml.note("Only the staff have this test, so only they can run it again."));
+    } else if (report == null
+        || report.trace() == null
+        || download.isEmpty()
+        || (isOnOtherBase && !staff)) {
+      out.append(rerunCommand(test, failure.seed()));
+    } else {
+      out.append(replayCommands(GradeHtml.escape(report.trace()), isOnOtherBase));
+    }
     out.append(GradeHtml.note("It failed " + String.join(", ", bug.lessonIds()) + "."));
     return out.append("</div></details>\n").toString();
   }
@@ -122,23 +137,24 @@ record BugHtml(Hints hints, boolean staff, ResultFolder results) {
       return "";
     }
     return ("<p><a download=\"%s\" href=\"data:application/gzip;base64,%s\">Download this run</a>"
-            + " into the lab's directory, then: <code>./lab view %s</code>%s</p>\n")
-        .formatted(name, trace, name, staff ? staffReplayCommand(name) : "");
+            + " into the lab's directory, then: <code>./lab view %s</code></p>\n")
+        .formatted(name, trace, name);
   }
 
-  /** The command that reruns a failed test, for a bug without a trace to download. */
+  /** The command that reruns a failed test, for a bug whose trace the readers can't replay. */
   private String rerunCommand(String testId, long seed) {
     return "<p>To run it: <code>%s</code></p>\n"
         .formatted(GradeText.rerunCommand(staff, testId, seed));
   }
 
-  /**
-   * The replay command for the staff. Without {@code --solution}, it would run the reference
-   * solution.
-   */
-  private static String staffReplayCommand(String name) {
-    return "; to replay it in a clone of the repository: <code>./lab replay %s --solution SUBMISSION</code>"
-        .formatted(name);
+  /** Without {@code --solution}, the staff's commands would run another solution. */
+  private String replayCommands(String trace, boolean isOnOtherBase) {
+    String arguments =
+        trace
+            + (staff ? " --solution SUBMISSION" : "")
+            + (isOnOtherBase ? " --base reference" : "");
+    return "<p>To replay it: <code>./lab replay %s</code>; for its variables: <code>./lab vars %1$s</code></p>\n"
+        .formatted(arguments);
   }
 
   private String readAsBase64(Grade grade, String file) throws IOException {

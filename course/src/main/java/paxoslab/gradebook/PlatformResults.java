@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import paxoslab.course.results.GradeResult.Measure;
+import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.course.results.GradeResult.Status;
 import paxoslab.course.rubric.CourseRubric;
@@ -144,7 +145,14 @@ record PlatformResults(CourseRubric rubric, Audience students) {
     test.addProperty("score", part.earned());
     test.addProperty("max_score", part.points());
     test.addProperty("status", part.passed() ? "passed" : "failed");
-    test.addProperty("output", GradeText.failureDetails(part, rubric.hints()));
+    PartFailure failure = part.failure();
+    String rerun =
+        failure == null || rubric.isWithheld(part.lesson())
+            ? ""
+            : "\nTo run it: "
+                + GradeText.rerunCommand(/* staff= */ false, part.lesson(), failure.seed())
+                + "\n";
+    test.addProperty("output", GradeText.failureDetails(part, rubric.hints()) + rerun);
     test.add("tags", ResultsFile.GSON.toJsonTree(List.of(part.topic())));
     test.addProperty("visibility", visibility(part).toString());
     return test;

@@ -171,7 +171,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     GradeResult result = grade.result();
     StringBuilder out = new StringBuilder("<h2>Details</h2>\n");
     int number = 1;
-    BugHtml bugs = new BugHtml(audience.hints(rubric), audience.staff(), results);
+    BugHtml bugs = new BugHtml(audience.hints(rubric), audience.staff(), this::canRun, results);
     for (GradedBug bug : result.bugs()) {
       out.append(bugs.render(grade, number++, bug));
     }
@@ -183,6 +183,10 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     out.append(collapsedSection("Warnings, which cost no points", warningList(grade)));
     return out.append(collapsedSection("Notes on the files", fileNoteList(result.leftOut())))
         .toString();
+  }
+
+  private boolean canRun(String testId) {
+    return audience.staff() || !rubric.isWithheld(testId);
   }
 
   private static String collapsedSection(String title, String content) {
@@ -267,7 +271,8 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
           parts.forEach(part -> addTestRow(table, result, part));
         });
     String rerunCommand = GradeText.rerunCommand(audience.staff(), "ID", "SEED");
-    boolean hasFailure = result.parts().stream().anyMatch(part -> part.failure() != null);
+    boolean hasFailure =
+        result.parts().stream().anyMatch(part -> part.failure() != null && canRun(part.lesson()));
     String rerunNote =
         hasFailure
             ? "<p class=\"note\">To rerun a failed test: <code>" + rerunCommand + "</code></p>\n"

@@ -118,6 +118,14 @@ class LeakCheckTest {
   }
 
   @Test
+  void commentInAPageDoesNotReachStudents() throws IOException {
+    tree.put("docs/a.md", "Task<!-- The trap is the timer. -->\n");
+
+    assertThat(tree.bundled(Map.of(), ExcludedLabFiles.NOTHING))
+        .containsEntry("docs/a.md", "Task\n".getBytes(UTF_8));
+  }
+
+  @Test
   void pageInAnotherEncodingKeepsItsCharacters() throws IOException {
     tree.put("docs/a.md", "Übung\r\n".getBytes(ISO_8859_1));
     tree.put("docs/b.md", "Übung\r\n".getBytes(UTF_16));

@@ -225,7 +225,23 @@ class PagesOfGradesTest {
         .contains("src=\"data:image/svg+xml;base64,PHN2Zy8+\"")
         .contains("./lab view B05-2.jsonl.gz")
         .doesNotContain("./lab replay B05-2.jsonl.gz --solution SUBMISSION");
-    assertThat(page("staff", NAME)).contains("./lab replay B05-2.jsonl.gz --solution SUBMISSION");
+    assertThat(page("staff", NAME))
+        .contains(
+            "./lab replay B05-2.jsonl.gz --solution SUBMISSION",
+            "./lab vars B05-2.jsonl.gz --solution SUBMISSION");
+  }
+
+  @Test
+  void studentGetsNoCommandThatNeedsAHiddenTest() throws IOException {
+    CourseRubric allHidden = Graded.rubric(Hints.FULL).forTests(List.of());
+    Grade grade = Grade.of(Graded.result(NAME), Student.of(NAME), allHidden, List.of());
+    Audience students = Audience.forStudents(before(), /* published= */ true, /* closes= */ null);
+
+    assertThat(
+            new StudentPage(allHidden, students, new ResultFolder(Path.of("none")))
+                .render(List.of(grade)))
+        .contains("Bug 1")
+        .doesNotContain("./lab test", "./lab replay", "./lab vars");
   }
 
   /**

@@ -130,12 +130,25 @@ public final class HarnessCompiler {
         throw compileFailure(displayName, folder, diagnostics);
       }
       output.sourcesByClass.forEach(
+          (type, source) -> requireNoSolution(displayName, folder, source, type));
+      output.sourcesByClass.forEach(
           (type, source) -> requireHiddenPackage(displayName, folder, source, type));
       Map<String, byte[]> classes = new LinkedHashMap<>();
       output.classes.forEach((type, bytes) -> classes.put(type, bytes.toByteArray()));
       return classes;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Only a student's own nodes may load a solution's classes. */
+  private static void requireNoSolution(String displayName, Path folder, Path source, String type) {
+    if (type.startsWith("paxoslab.student.")) {
+      throw new SolutionException(
+          "%s: %s is in a solution's package; move it out of this folder, whose sources are all compiled with the tests"
+              .formatted(
+                  displayName,
+                  folder.toAbsolutePath().relativize(source).toString().replace('\\', '/')));
     }
   }
 

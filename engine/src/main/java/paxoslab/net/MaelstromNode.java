@@ -2,8 +2,8 @@ package paxoslab.net;
 
 import static paxoslab.net.MaelstromMessage.newBody;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -29,7 +30,7 @@ import paxoslab.wire.Encoder;
  * the workload {@code lin-kv}.
  *
  * <p>Maelstrom is the network, and messages are lines of JSON on standard input and output. Its
- * clients' read and write requests become get and put operations of the student's client. Messages
+ * clients' requests become operations of the student's client on a {@link RegisterLog}. Messages
  * between the student's nodes travel in binary form, encoded as Base64 in a JSON field.
  *
  * @see <a href="https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md">The protocol</a>
@@ -40,6 +41,10 @@ public final class MaelstromNode implements Reactor.Transport {
   private static final int UNAVAILABLE = 11;
   private static final int MALFORMED_REQUEST = 12;
   private static final int NO_SUCH_KEY = 20;
+  private static final int PRECONDITION_FAILED = 22;
+
+  /** Unlike the others, this error leaves open whether the request took effect. */
+  private static final int CRASH = 13;
 
   /** The characters of a key and its value, which leave room for the rest of a message. */
   private static final int MAX_OPERATION_LENGTH = Encoder.MOST_LETTERS - 1_000;
@@ -155,9 +160,10 @@ public final class MaelstromNode implements Reactor.Transport {
       case "write" ->
           execute(
               message,
-              Stimulus.Op.PUT,
-              message.field("value").toString(),
+              Stimulus.Op.APPEND,
+              RegisterLog.write(message.field("value")),
               unused -> send(message.reply(nodeId, newBody("write_ok"))));
+      case "cas" -> compareAndSet(message);
       default -> {
         if (message.body().has(ENVELOPE_FIELD)) {
           reactor.receive(decodeEnvelope(message.string(ENVELOPE_FIELD)));
@@ -166,6 +172,38 @@ public final class MaelstromNode implements Reactor.Transport {
         }
       }
     }
+  }
+
+  /** Appends the attempt, and then reads what came before it. */
+  private void compareAndSet(MaelstromMessage message) throws MalformedException {
+    String id = UUID.randomUUID().toString();
+    String key = message.field("key").toString();
+    execute(
+        message,
+        Stimulus.Op.APPEND,
+        RegisterLog.compareAndSet(id, message.field("from"), message.field("to")),
+        unused ->
+            reactor
+                .submit(Stimulus.Op.GET, key, /* value= */ null)
+                .ifPresentOrElse(
+                    result ->
+                        result.thenAccept(stored ->
+                            replyToCompareAndSet(message, new RegisterLog(stored).outcomeOf(id))),
+                    () ->
+                        send(
+                            message.error(
+                                nodeId, CRASH, "no client is free to read the outcome"))));
+  }
+
+  private void replyToCompareAndSet(MaelstromMessage message, RegisterLog.Outcome outcome) {
+    send(
+        switch (outcome) {
+          case SET -> message.reply(nodeId, newBody("cas_ok"));
+          case NO_VALUE -> message.error(nodeId, NO_SUCH_KEY, "nobody has written this key");
+          case OTHER_VALUE ->
+              message.error(nodeId, PRECONDITION_FAILED, "the key has another value");
+          case MISSING -> message.error(nodeId, CRASH, "a get lacks an append that had completed");
+        });
   }
 
   private Envelope decodeEnvelope(String base64) throws MalformedException {
@@ -201,13 +239,13 @@ public final class MaelstromNode implements Reactor.Transport {
   }
 
   private void replyToRead(MaelstromMessage message, String stored) {
-    // A store returns an empty string for a missing key.
-    if (stored.isEmpty()) {
+    Optional<JsonElement> value = new RegisterLog(stored).value();
+    if (value.isEmpty()) {
       send(message.error(nodeId, NO_SUCH_KEY, "nobody has written this key"));
       return;
     }
     JsonObject body = newBody("read_ok");
-    body.add("value", JsonParser.parseString(stored));
+    body.add("value", value.get());
     send(message.reply(nodeId, body));
   }
 

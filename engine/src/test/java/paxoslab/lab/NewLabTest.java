@@ -256,6 +256,18 @@ class NewLabTest {
   }
 
   @Test
+  void submissionInALabsFolderIsNamed() throws IOException {
+    NewLab.write("stack", root, root);
+    Path file = root.resolve("labs/stack/submissions/ada/Server.java");
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, "package paxoslab.student.stack; class Server {}");
+
+    assertThatThrownBy(() -> Labs.find("stack", root))
+        .isInstanceOf(SolutionException.class)
+        .hasMessageContaining("submissions/ada/Server.java");
+  }
+
+  @Test
   void handoutAndSourcesMayHaveAnyEncoding() throws IOException {
     InstalledLab lock = lab();
     Charset latin = StandardCharsets.ISO_8859_1;

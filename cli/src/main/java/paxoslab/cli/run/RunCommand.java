@@ -119,8 +119,8 @@ public final class RunCommand extends LabCommand {
       names = "--maelstrom",
       description =
           "Run as a Maelstrom node: give Maelstrom's lin-kv workload, as --bin, a script that runs this command."
-              + " Read :valid? under :workload, which overlooks a lost key. The overall verdict is always false,"
-              + " because the store has no compare-and-set.")
+              + " A write is an append, and a compare-and-set an append and a get. Leave out --nemesis kill: it"
+              + " restarts nodes without their memory, which part B doesn't survive.")
   private boolean maelstrom;
 
   @Mixin private SandboxOption sandbox = new SandboxOption();

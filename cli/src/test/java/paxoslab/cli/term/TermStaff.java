@@ -333,6 +333,8 @@ final class TermStaff {
             .anyMatch(other -> other.content() == upload.content() && !other.equals(upload));
     if (!isUploadedTwice && submission.copies().size() == 1) {
       hasRepaired = true;
+      // The repetitions of other downloads have changed what handed-in shows.
+      console.runAndAnswer(new Delivery(results, download, random).options(), results.folder);
       Upload mailed =
           term.writeMailed(
               upload, results.folder.resolve("handed-in").resolve(platform.folder(submission)));
@@ -420,7 +422,7 @@ final class TermStaff {
 
   /** While results are missing, the command exits with 1, or else all grades are right. */
   private void checkUnfinished(String options) throws IOException {
-    int status = console.runAndAnswer(options, results.folder);
+    int status = console.run(options + " --out " + results.folder.getFileName());
     assertThat(status).as("the status while results are missing").isIn(0, 1);
     if (status == 0) {
       console.check(results, "");

@@ -120,14 +120,18 @@ public record ResultFolder(Path root, UserFiles userFiles, @Nullable Path overla
   }
 
   /**
-   * Closes the folder to other users, and locks it against concurrent runs. The operating system
-   * releases the lock when the process ends for any reason.
+   * Closes the folder to other users and to git, and locks it against concurrent runs. The
+   * operating system releases the lock when the process ends for any reason.
    */
   public Closeable lock() throws IOException {
     if (Files.exists(root) && !Files.isDirectory(root)) {
       throw new CourseException(root + " is a file; --out names a directory for results");
     }
     restrictToOwner();
+    // A results folder can have any name, so no project's own file can list it.
+    if (!Files.exists(root.resolve(".gitignore"))) {
+      WholeFile.write(root.resolve(".gitignore"), "*\n");
+    }
     FileChannel channel =
         FileChannel.open(root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
     try {

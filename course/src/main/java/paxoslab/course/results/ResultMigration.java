@@ -4,6 +4,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,6 +12,10 @@ import org.jspecify.annotations.Nullable;
  * whenever a result is read, because the staff may copy one into a folder of any version.
  */
 final class ResultMigration {
+  /** The fields of a report that had a path of the grader's machine, or commands for one reader. */
+  private static final Pattern LOCAL_FIELDS =
+      Pattern.compile("(?m)^  (?:The test|Watch it|Variables|Debug it) {2,}.*\n(?: {18}.*\n)*");
+
   private ResultMigration() {}
 
   static void migrate(JsonObject result) {
@@ -30,6 +35,14 @@ final class ResultMigration {
       JsonObject part = element.getAsJsonObject();
       if (!part.has("topicTitle")) {
         part.add("topicTitle", part.get("topic"));
+      }
+      if (part.get("failure") instanceof JsonObject failure
+          && failure.get("told") instanceof JsonObject report
+          && report.get("blocks") instanceof JsonObject blocks) {
+        blocks
+            .asMap()
+            .replaceAll((level, text) ->
+                new JsonPrimitive(LOCAL_FIELDS.matcher(text.getAsString()).replaceAll("")));
       }
       // Only the failure that was reported is known.
       if (!part.has("hardViolations")

@@ -136,7 +136,7 @@ class SubmissionGraderTest {
   /** Students can neither replay a run on the reference peers nor see their code. */
   @Tag("ci")
   @Test
-  void reportOnTheReferencePeersHasAUsableCommandAndOnlyTheStudentsLines() throws IOException {
+  void reportOnTheReferencePeersHasOnlyTheStudentsLines() throws IOException {
     Path root = ProjectRoot.ofProcess();
     assumeTrue(
         Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES)), "needs the reference");
@@ -147,9 +147,8 @@ class SubmissionGraderTest {
     assertThat(other.graded()).isEqualTo(new GradedPart("B", "reference"));
     GradeResult.FailureReport told = part(other, "L01").failure().report();
     assertThat(told.blocks().get("full"))
-        .contains("Debug it        ./lab test --only L01 --seed 2\n")
-        .contains("this run used")
-        .doesNotContain("-Dlab.trace", "exactly this run");
+        .contains("What broke")
+        .doesNotContain("./lab replay", "./lab vars", root.toString());
     assertThat(TraceReader.read(folder.resolve(told.trace())).trace().events())
         .map(SubmissionGraderTest::line)
         .filteredOn(Objects::nonNull)
@@ -159,7 +158,7 @@ class SubmissionGraderTest {
     GradeResult own = gradeOnly("L01", path, null);
     assertThat(own.graded()).isEqualTo(new GradedPart("B", "own"));
     String block = part(own, "L01").failure().report().blocks().get("full");
-    assertThat(block).contains("--debug\n").doesNotContain("used the reference");
+    assertThat(block).contains("What broke").doesNotContain("./lab replay");
   }
 
   private static String line(TraceEvent event) {
@@ -189,7 +188,8 @@ class SubmissionGraderTest {
     assertThat(failed.failure().report().blocks().get("none")).contains("What broke");
     assertThat(failed.failure().report().blocks().get("none")).doesNotContain("The rule");
     assertThat(failed.failure().report().blocks().get("full"))
-        .contains("The rule", "./lab view B23");
+        .contains("The rule")
+        .doesNotContain("./lab view");
     Path trace = shared.resolve(failed.failure().report().trace());
     assertThat(TraceReader.read(trace).trace().failure()).isPresent();
     PartResult secretPart = part(result, "B23 secret");
