@@ -110,6 +110,15 @@ class VersionsTest {
   }
 
   @Test
+  void twoSubmissionsAtOnceStayHeldIfTheNextVersionIsTooLate() throws IOException {
+    folder.upload("first/other/", 200);
+    folder.give(1, "submission,id,submitted|ada,101,@10-28|other,101,@10-27", "--lab A --in first");
+
+    assertThat(grade(1, "second", "11-08", "")).contains("--regrade");
+    assertThat(folder.canvasUpload("r/labs/A")).isEqualTo("");
+  }
+
+  @Test
   void twoSubmissionsAtOnceAreHeldUntilOneIsChosen() throws IOException {
     folder.upload("first/other/", 200);
     String roster = "submission,id,submitted|ada,101,@10-28|other,101,@10-27";

@@ -104,7 +104,7 @@ final class Delivery {
     results.given.add(download);
     results.giveSheet(tables, results.labOf(download));
     if (listsGroups()) {
-      model.listCanvasGroups();
+      model.listCanvasGroups(download.submissions().stream().map(Delivered::upload).toList());
     }
     expectDeadlines(model, platform, tables);
     model.handIn(

@@ -200,6 +200,15 @@ final class GradeModel {
     find(upload).orElseThrow().files = files;
   }
 
+  /** A table of groups that comes with files says nothing about the stored files of other teams. */
+  void listCanvasGroups(List<Upload> given) {
+    knowsCanvasGroups = true;
+    versions.stream()
+        .filter(version ->
+            given.stream().anyMatch(upload -> upload.authors().equals(version.upload.authors())))
+        .forEach(version -> setAuthors(version, Set.copyOf(version.upload.authors())));
+  }
+
   void listCanvasGroups() {
     knowsCanvasGroups = true;
     versions.forEach(version -> setAuthors(version, Set.copyOf(version.upload.authors())));

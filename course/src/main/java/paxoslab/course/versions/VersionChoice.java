@@ -76,12 +76,21 @@ final class VersionChoice {
     }
   }
 
-  private static boolean areRivals(
+  private boolean areRivals(
       SubmittedVersion version, SubmittedVersion other, CourseFacts facts, String lab) {
+    // The index has each name's last download, which settles nothing if it came too late.
     return !Collections.disjoint(version.downloads, other.downloads)
-        && facts
-            .people
-            .submissions()
-            .areInOneDownload(lab, version.files.name(), other.files.name());
+        && (cameAgainTooLate(version)
+            || cameAgainTooLate(other)
+            || facts
+                .people
+                .submissions()
+                .areInOneDownload(lab, version.files.name(), other.files.name()));
+  }
+
+  private boolean cameAgainTooLate(SubmittedVersion version) {
+    return verdicts.keySet().stream()
+        .filter(other -> other.files.name().equals(version.files.name()))
+        .anyMatch(other -> verdicts.get(other) == VersionVerdict.TOO_LATE);
   }
 }
