@@ -133,7 +133,8 @@ class OpenGradesTest {
     handIn("mailed/bob");
     grade("in", HEAD + "Participant 7,Ann,Submitted,,10,Yes,2024-03-01 11:00,-\n");
     grade("mailed", "submission,name,id,submitted\nbob,Bob Roe,g7,2024-03-02 11:00\n");
-    assertThat(column("moodle.csv", "Full name", "Grade")).doesNotContainEntry("Ann", "5");
+    assertThat(scores()).doesNotContainEntry("Ann", "5");
+    assertThat(root.resolve("r/moodle.csv")).doesNotExist();
   }
 
   @Test
