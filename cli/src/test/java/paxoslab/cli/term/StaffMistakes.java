@@ -23,7 +23,12 @@ record StaffMistakes(ModelledResults results, TermConsole console, Random random
     Delivery delivery = new Delivery(results, download, random);
     String options = delivery.files() + delivery.rosters() + results.labOption(ofOtherLab);
     // A worksheet or a deadline can show that the lab is wrong.
-    assertThat(console.run(options + " --out " + results.folder.getFileName())).isIn(0, 1, 2);
+    int status = console.run(options + " --out " + results.folder.getFileName());
+    assertThat(status).isIn(0, 1, 2);
+    if (status != 2 && results.term.platform == TermPlatform.CANVAS) {
+      // The gradebook belongs to the whole course, so undoing the lab's command keeps it.
+      results.giveSheet(download, results.labOf(ofOtherLab));
+    }
     Matcher undo = UNDO.matcher(console.output());
     console.check(results, undo.find() ? "--merge " + undo.group(1) : "");
   }
