@@ -155,6 +155,22 @@ class LauncherTest {
   }
 
   @Test
+  void onlyACommandWithOneRunAtATimeIsPinned() throws IOException {
+    tree.source("lib/jars.txt", "lab-1 fx\n");
+    tree.tool("taskset", "#!/bin/sh\n[ $1 = -cp ] && echo 'list: 0-3' || echo pinned\n");
+    tree.tool("java", "#!/bin/sh\n");
+
+    assertThat(lab("test")).isEmpty();
+    assertThat(lab("test", "--jobs", "12")).isEmpty();
+    assertThat(lab("explore", "--lab", "raft")).isEmpty();
+    assertThat(lab("test", "--jobs=1")).isEqualTo("pinned");
+    assertThat(lab("explore", "--jobs", "1", "--lab", "raft")).isEqualTo("pinned");
+    assertThat(lab("explore", "--exhaustive")).isEqualTo("pinned");
+    assertThat(lab("replay", "run.jsonl")).isEqualTo("pinned");
+    assertThat(lab("grade", "--jobs", "1")).isEmpty();
+  }
+
+  @Test
   void testsGetAHeapNearTheLimitOnMemoryUnlessAllTracesAreKept() throws IOException {
     tree.source("lib/jars.txt", "lab-1 fx\n");
     tree.tool("java", "#!/bin/sh\ncase $* in *-Xmx*) echo limited ;; esac\n");
