@@ -118,8 +118,8 @@ public final class WorkerCommands implements WorkerLauncher {
   }
 
   /**
-   * The processors to which workers are pinned; empty if that isn't possible. A worker and its child
-   * take turns, and wake each other far faster on the same processor.
+   * The processors to which workers are pinned; empty if that isn't possible. A worker and its
+   * child take turns, and wake each other far faster on the same processor.
    */
   private static List<Integer> pinnableProcessors(Surroundings surroundings) throws IOException {
     if ("any".equals(surroundings.environment().get("LAB_CPU"))) {
