@@ -127,26 +127,33 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
               grade.isFinal() && cellFor(sheet, grade).equals(exported.get(grade.student().id())))
           .forEach(grade -> unchanged.add(grade.student().person()));
     }
-    Map<String, List<Grade>> byUpload =
+    List<Grade> ofCanvas =
         grades.stream()
-            .filter(grade -> !grade.isExcused())
-            .collect(Collectors.groupingBy(grade -> grade.student().replyTo()));
-    byUpload.remove("");
-    byUpload
-        .values()
-        .removeIf(members ->
-            members.stream()
-                        .map(member -> member.isFinal() ? member.scoreText() : "")
-                        .distinct()
-                        .count()
-                    == 1
-                || members.stream().map(Grade::student).anyMatch(groups::isNamedAfter)
-                || members.stream()
-                    .filter(Grade::isFinal)
-                    .allMatch(member -> unchanged.contains(member.student().person())));
+            .filter(grade -> !grade.isExcused() && !grade.student().replyTo().isEmpty())
+            .toList();
+    Map<Set<Integer>, List<Grade>> byMembers =
+        ofCanvas.stream().collect(Collectors.groupingBy(grade -> groups.members(grade.student())));
+    byMembers.remove(Set.of());
+    List<List<Grade>> sharing = new ArrayList<>(byMembers.values());
+    sharing.addAll(
+        ofCanvas.stream()
+            .collect(Collectors.groupingBy(grade -> grade.student().replyTo()))
+            .values());
+    sharing.removeIf(members ->
+        members.stream()
+                    .map(member -> member.isFinal() ? member.scoreText() : "")
+                    .distinct()
+                    .count()
+                == 1
+            || members.stream().map(Grade::student).anyMatch(groups::isNamedAfter)
+            || members.stream()
+                .filter(Grade::isFinal)
+                .allMatch(member -> unchanged.contains(member.student().person())));
+    Set<Student> unequal =
+        sharing.stream().flatMap(List::stream).map(Grade::student).collect(Collectors.toSet());
     return grades.stream()
         .map(grade ->
-            grade.isFinal() && byUpload.containsKey(grade.student().replyTo())
+            grade.isFinal() && unequal.contains(grade.student())
                 ? grade.withHolds(
                     List.of(new Hold(Hold.Reason.UNEQUAL_GROUP, "would get " + grade.scoreText())))
                 : grade)

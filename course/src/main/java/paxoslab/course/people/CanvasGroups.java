@@ -1,5 +1,7 @@
 package paxoslab.course.people;
 
+import java.util.List;
+import java.util.Set;
 import paxoslab.course.Student;
 
 /**
@@ -27,8 +29,21 @@ public final class CanvasGroups {
     return !student.replyTo().isEmpty()
         && !student.isAnonymous()
         && !isNamedAfter(student)
-        && people.submissions().authorMentions(lab, student.canvasSubmission()).stream()
-            .noneMatch(this::listsTeam);
+        && !areListedAsTeam(people.submissions().authorMentions(lab, student.canvasSubmission()));
+  }
+
+  /** True if a table of groups or teams has named one of these authors, given as mentions. */
+  public boolean areListedAsTeam(List<Integer> authors) {
+    return authors.stream().anyMatch(this::listsTeam);
+  }
+
+  /**
+   * The people to whom Canvas gives a grade that is imported for this student's files. Members may
+   * be graded on different versions, because a deadline can be personal.
+   */
+  public Set<Integer> members(Student student) {
+    Set<Integer> authors = people.submissions().authorPeople(lab, student.canvasSubmission());
+    return authors.contains(student.person()) ? authors : Set.of();
   }
 
   private boolean listsTeam(int mention) {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import paxoslab.course.RosterColumn;
+import paxoslab.course.people.CanvasGroups;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.people.RosterFile;
 import paxoslab.course.people.SubmissionIndex;
@@ -97,6 +98,9 @@ final class AuthorRecorder {
             version.upload().equals(upload) || version.files.equals(arrival.submission().id());
     List<SubmittedVersion> known = versions(name).stream().filter(isThisUpload).toList();
     if (known.isEmpty()) {
+      if (isStated && arrival.uploadNumber() != null) {
+        completeCanvasGroup(name, stated);
+      }
       return authorsOfNewFiles(name, stated);
     }
     if (isStated && !known.get(0).hasCorrectedAuthors && !hasComeWith(known.get(0), stated)) {
@@ -111,6 +115,24 @@ final class AuthorRecorder {
     List<SubmittedVersion> newest = newestUpload(name);
     setIndexed(name, authorsOf(newest.isEmpty() ? known : newest));
     return authorsOf(versions(name).stream().filter(isThisUpload).toList());
+  }
+
+  /**
+   * Gives a Canvas group's stored files, which came with only their uploader, to the members that a
+   * table now lists. Their hold ends with that table, so the partners must not lack them.
+   */
+  private void completeCanvasGroup(String name, List<Integer> members) {
+    CanvasGroups groups = new CanvasGroups(people, context.lab());
+    for (List<SubmittedVersion> sameFiles : byFiles(name)) {
+      List<Integer> authors = authorsOf(sameFiles);
+      if (groups.areListedAsTeam(members)
+          && !groups.areListedAsTeam(authors)
+          && !sameFiles.getFirst().hasCorrectedAuthors
+          && people.peopleOf(members).containsAll(people.peopleOf(authors))) {
+        sameFiles.forEach(version -> version.statedTeams.add(members));
+        facts.replaceAuthors(sameFiles, members, people);
+      }
+    }
   }
 
   /** A roster that the staff have corrected is still wrong when it comes with a resubmission. */
