@@ -43,6 +43,19 @@ class DeadlinesTest {
   }
 
   @Test
+  void timeForAMailedVersionUnderItsResultsNameDoesNotDateTheEarlierOne() throws IOException {
+    folder.upload("in/a1/", 600);
+    folder.give(0, "login,submitted|a1,@10-20", "--lab A --in in");
+    folder.upload("mail/paxos-a1/", 1000);
+    folder.grade(1, "--out r --lab A --in mail");
+
+    assertThat(folder.give(2, "submission,submitted|a1,@10-31", "--lab A")).contains("paxos-a1");
+
+    folder.give(0, "submission,submitted|paxos-a1,@10-31", "--lab A");
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 800");
+  }
+
+  @Test
   void penaltyWithoutADeadlineIsHeld() throws IOException {
     String course = folder.read("course.json");
     folder.write("course.json", course.replaceAll("\"due\": \"[^\"]*\",", ""));

@@ -113,6 +113,7 @@ final class DateRecorder {
           teamRows.removeIf(
               teamRow -> groupChanges.hasOtherGroupsTime(teamRow, version.files.name()));
           if (noveltyOfTimes(teamRows, roster) != Novelty.REPEATED) {
+            requireNoLaterVersionIsMeant(row, version, roster);
             correctTime(team, teamRows, roster);
           }
         } else if (row.submitted() != null && !roster.isFromMoodle()) {
@@ -123,6 +124,31 @@ final class DateRecorder {
       }
     });
     applyStarRow(roster);
+  }
+
+  /**
+   * A resubmission takes over the earlier version's result name, and is listed under it. While it
+   * lacks a time, a new time for that name may therefore mean either version.
+   */
+  private void requireNoLaterVersionIsMeant(
+      Student row, SubmittedVersion named, RosterFile roster) {
+    boolean changesTime =
+        !isFromPlatform(row)
+            && named.time(zone).isPresent()
+            && StatedDate.timeIn(row, zone)
+                .filter(time -> !named.hasHadTime(time, zone))
+                .isPresent();
+    Optional<String> undatedName =
+        dates
+            .toDate(versionsOf(named.author))
+            .filter(later -> later.time(zone).isEmpty() && !dates.isKnownToBeOnTime(later))
+            .filter(later -> named.files.name().equals(later.resultName))
+            .map(later -> later.files.name());
+    if (changesTime && undatedName.isPresent()) {
+      throw new CourseException(
+          "%s: %s names earlier files, which have a time; to date those that replace them, write %s"
+              .formatted(roster.file(), row.submission(), undatedName.get()));
+    }
   }
 
   /** A table's rows by person. A row that names only a submission is about each of its authors. */
