@@ -351,7 +351,8 @@ final class NodeExecutor {
 
   /** Fails the test with an exception from the student's code, unless it is an {@link Unwind}. */
   void reportEscaped(Throwable thrown, String from) {
-    if (!(thrown instanceof Unwind)) {
+    // Once the run is lost, the exception is the one with which the simulator ends a stuck task.
+    if (!(thrown instanceof Unwind) && !stage.isLost()) {
       stage.makeRoomAfter(thrown); // Frees reserved memory if the heap is full.
       if (tracer != null) {
         tracer.escaped(thrown);
