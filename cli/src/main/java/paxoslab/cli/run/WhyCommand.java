@@ -109,10 +109,7 @@ public final class WhyCommand extends LabCommand {
             : file.revealNextHint(problem, this::describeFailingStep)
                 .orElseThrow(() -> noSuchProblem(hasProblems, extent));
     String shown = palette().adapted(text); // Removes the saved colours if the output has none.
-    print(
-        incompleteNotice
-            .map(reason -> reason + (problem.isEmpty() ? "\n\n" : " ") + shown.stripLeading())
-            .orElse(shown));
+    print(incompleteNotice.map(reason -> reason + "\n\n" + shown.stripLeading()).orElse(shown));
     if (file.tested().filter(this::hasChanged).isPresent()) {
       print(palette().strong("Your code has changed since this run. Run the tests again.") + "\n");
     }

@@ -93,6 +93,7 @@ class RoundRecordTest {
         .doesNotContain("Total", "points", "\033");
     assertThat(lab.run("why", "1")).isZero();
     assertThat(lab.out()).contains("1 of 104", "What broke").doesNotContain("\033");
+    assertThat(lab.out().lines().findFirst().orElseThrow()).doesNotContain(failed.lesson().id());
     assertThat(lab.run("why", "G01")).isEqualTo(ExitStatus.CANNOT_RUN);
     assertThat(lab.err()).contains("G01 didn't run");
   }
