@@ -22,7 +22,7 @@ final class TurnWatch {
 
   /**
    * Called several times a second during a turn of this host. If the node exceeds a limit, its code
-   * is told to unwind.
+   * is made to throw, which ends the turn.
    *
    * @return null unless the runner is stuck
    */

@@ -131,9 +131,9 @@ final class TermConsole {
     Set<String> earlier = checked.computeIfAbsent(results, key -> new LinkedHashSet<>());
     // Unlike the files and tables that come with them, these options are new decisions.
     earlier.add(command.replaceAll(" --regrade \\S+", ""));
-    for (String again : earlier) {
+    for (String earlierCommand : earlier) {
       if (random.nextInt(100) < repeatedPercent) {
-        checkRepetition(results, again, status);
+        checkRepetition(results, earlierCommand, status);
       }
     }
   }

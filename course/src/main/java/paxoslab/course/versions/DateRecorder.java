@@ -227,8 +227,8 @@ final class DateRecorder {
       version.times.add(new Statement<>(Source.PLATFORM, time));
     } else if (!isEarlier
         && Stream.ofNullable(version.uploadedAgain)
-            .map(again -> again.in(zone))
-            .noneMatch(again -> again != null && again.isAfter(stated))) {
+            .map(recorded -> recorded.in(zone))
+            .noneMatch(recorded -> recorded != null && recorded.isAfter(stated))) {
       version.uploadedAgain = time;
     }
   }
