@@ -105,8 +105,7 @@ final class CourseLessons {
     for (LessonMethod test : OwnLessons.load(root)) {
       if (!course.grades(test) && !TestSources.isExample(test.method().getDeclaringClass(), root)) {
         Assignment ofTest = labOf(test);
-        boolean isGraded =
-            lab.lab() == null ? test.lab() == null : ofTest.name().equals(lab.name());
+        boolean isGraded = ofTest.sharesSolutionWith(lab);
         (isGraded || (!namesOneLab() && isBegun(ofTest)) ? ids : notRun).add(test.id());
       }
     }
@@ -154,8 +153,10 @@ final class CourseLessons {
         .isBegunIn(root.resolve(SolutionFinder.SKELETON_SOURCES));
   }
 
+  /** Part A stands for all parts of Paxos, because they share a solution. */
   private static Assignment labOf(LessonMethod test) {
-    return test.lab() == null ? Assignment.of(Part.A) : new Assignment(null, test.lab());
+    Assignment assignment = Assignment.of(test);
+    return assignment instanceof Part ? Part.A : assignment;
   }
 
   private JUnitBridge startTestCommand(String solution, List<String> selection) {

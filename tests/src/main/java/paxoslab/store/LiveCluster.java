@@ -34,10 +34,6 @@ import paxoslab.solution.SolutionRole;
  * as {@code cluster-raft-5}, is saved in the trace, and {@link #withId} recreates the setup from
  * it.
  *
- * <p>In the methods below, {@code lab} is null for the parts of the Paxos lab: the peer (A), the
- * key-value store (B), and the peer with a disk (D). A lab {@code needsPeers} if its servers are
- * replicated by a consensus protocol from an earlier lab.
- *
  * @param servers the number of server nodes, counting each member of a group
  */
 public record LiveCluster(Assignment assignment, int servers) {
@@ -94,9 +90,7 @@ public record LiveCluster(Assignment assignment, int servers) {
    * other labs are only known to work at the sizes that their tests use.
    */
   private static List<Integer> allowedSizes(Assignment assignment) {
-    InstalledLab lab = assignment.lab();
-    if (lab == null
-        || (lab.declaration().needsOnlyMajority() && !lab.kit().hasReplicatedServers())) {
+    if (isMajorityProtocol(assignment)) {
       return IntStream.rangeClosed(1, LiveRun.MAX_PEERS).boxed().toList();
     }
     return assignment.lessons().stream()
@@ -104,6 +98,14 @@ public record LiveCluster(Assignment assignment, int servers) {
         .distinct()
         .sorted()
         .toList();
+  }
+
+  private static boolean isMajorityProtocol(Assignment assignment) {
+    return switch (assignment) {
+      case Part _ -> true;
+      case LabAssignment(InstalledLab lab) ->
+          lab.declaration().needsOnlyMajority() && !assignment.hasBase();
+    };
   }
 
   /**
@@ -121,12 +123,20 @@ public record LiveCluster(Assignment assignment, int servers) {
   /**
    * The cluster with an {@linkplain #isId id}.
    *
-   * @param lab the lab that the trace names; null for Paxos
+   * @param recorded the assignment of the trace; for Paxos, the id names the part
    */
-  public static LiveCluster withId(String id, @Nullable InstalledLab lab) {
+  public static LiveCluster withId(String id, Assignment recorded) {
     Assignment assignment =
-        lab == null ? Assignment.of(partOf(id)) : new Assignment(/* part= */ null, lab);
+        switch (recorded) {
+          case Part _ -> partOf(id);
+          case LabAssignment _ -> recorded;
+        };
     return of(assignment, Integer.valueOf(matchId(id).group(2)));
+  }
+
+  @Deprecated
+  public static LiveCluster withId(String id, @Nullable InstalledLab lab) {
+    return withId(id, lab == null ? Part.A : new LabAssignment(lab));
   }
 
   private static Part partOf(String id) {
@@ -150,39 +160,39 @@ public record LiveCluster(Assignment assignment, int servers) {
    * The operations that the user can give to clients; empty for plain Paxos, which has no clients.
    */
   public Optional<ClientCalls> clientCalls() {
-    InstalledLab lab = assignment.lab();
-    if (lab != null) {
-      return Optional.of(new ClientCalls(lab.client()));
-    }
-    return assignment.part() == Part.B
-        ? Optional.of(new ClientCalls(KvClient.class))
-        : Optional.empty();
+    return switch (assignment) {
+      case Part.A, Part.D -> Optional.empty();
+      case Part.B -> Optional.of(new ClientCalls(KvClient.class));
+      case LabAssignment(InstalledLab lab) -> Optional.of(new ClientCalls(lab.client()));
+    };
   }
 
   /** The number of servers and clients. */
   public int nodes() {
-    return servers + (clientCalls().isPresent() ? CLIENTS : 0);
+    return servers + (assignment.hasClients() ? CLIENTS : 0);
   }
 
   /** False for a server that nothing can replace, such as a view service. */
   public boolean mayCrash(int server) {
-    InstalledLab lab = assignment.lab();
-    if (lab == null) {
-      return true;
-    }
-    SolutionRole role = lab.kit().role(server, servers);
-    boolean isSinglePointOfFailure = role.count() == 1 && !role.isReplicated();
-    return !isSinglePointOfFailure;
+    return switch (assignment) {
+      case Part _ -> true;
+      case LabAssignment(InstalledLab lab) ->
+          !isSinglePointOfFailure(lab.kit().role(server, servers));
+    };
+  }
+
+  private static boolean isSinglePointOfFailure(SolutionRole role) {
+    return role.count() == 1 && !role.isReplicated();
   }
 
   /** False if a crashed server stays down, for example because it has no disk, as in part A. */
   public boolean mayRestart(int server) {
-    InstalledLab lab = assignment.lab();
-    if (lab == null) {
-      return assignment.part() == Part.D;
-    }
-    return lab.declaration().serversRestart()
-        || lab.durableServers().contains(lab.kit().role(server, servers).simpleName());
+    return switch (assignment) {
+      case Part part -> part == Part.D;
+      case LabAssignment(InstalledLab lab) ->
+          lab.declaration().serversRestart()
+              || lab.durableServers().contains(lab.kit().role(server, servers).simpleName());
+    };
   }
 
   /**
@@ -190,8 +200,7 @@ public record LiveCluster(Assignment assignment, int servers) {
    * that, but a failure detector such as a view service must be able to trust its clock.
    */
   public boolean mayTimeOut() {
-    InstalledLab lab = assignment.lab();
-    return lab == null || lab.declaration().needsOnlyMajority() || lab.kit().hasReplicatedServers();
+    return isMajorityProtocol(assignment) || assignment.hasBase();
   }
 
   /**
@@ -200,10 +209,13 @@ public record LiveCluster(Assignment assignment, int servers) {
    * on which server replies.
    */
   public boolean mayRedirect() {
-    InstalledLab lab = assignment.lab();
-    if (lab == null) {
-      return true;
-    }
+    return switch (assignment) {
+      case Part _ -> true;
+      case LabAssignment(InstalledLab lab) -> hasInterchangeableServers(lab);
+    };
+  }
+
+  private static boolean hasInterchangeableServers(InstalledLab lab) {
     boolean electsLeader = !lab.declaration().leaders().isEmpty();
     boolean replicated = lab.kit().hasReplicatedServers() || electsLeader;
     boolean hasOneRole = lab.declaration().servers().size() == 1;
@@ -217,8 +229,12 @@ public record LiveCluster(Assignment assignment, int servers) {
 
   /** As {@link #test()}, but a violation of one of these rules is only a warning. */
   public LessonMethod test(Set<String> tolerated) {
-    InstalledLab lab = assignment.lab();
-    String title = lab == null ? "Paxos, part " + assignment.name() : lab.title();
+    InstalledLab lab =
+        switch (assignment) {
+          case Part _ -> null;
+          case LabAssignment(InstalledLab installed) -> installed;
+        };
+    String title = assignment.title();
     return new LessonMethod(
         "cluster-%s-%d".formatted(assignment.name(), servers),
         "Live cluster: " + title,

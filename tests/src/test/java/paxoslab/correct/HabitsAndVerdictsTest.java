@@ -34,6 +34,7 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 
 /**
@@ -128,7 +129,7 @@ class HabitsAndVerdictsTest {
     }
     for (String style : LabStyles.names()) {
       InstalledLab lab = LabStyles.labOf(style);
-      all.add(styleOf(new Assignment(null, lab), style, LabStyles.files(style)));
+      all.add(styleOf(new LabAssignment(lab), style, LabStyles.files(style)));
     }
     return sample(all, SAMPLED_SOLUTIONS);
   }

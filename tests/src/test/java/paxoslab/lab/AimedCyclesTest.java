@@ -22,6 +22,7 @@ import paxoslab.sim.Choices;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -48,7 +49,7 @@ class AimedCyclesTest {
     Path fault = lab.seededBugFolder().resolve(bug + ".fault");
 
     assertFails(
-        new Assignment(null, lab),
+        new LabAssignment(lab),
         "H21",
         reference.with(bug, FaultFile.read(fault).apply(reference.files())));
   }

@@ -19,7 +19,6 @@ import paxoslab.report.Shell;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.store.Assignment;
-import paxoslab.store.Part;
 
 /**
  * The tests to work on next: the earliest of several topics that fail, or else the topics that have
@@ -54,10 +53,7 @@ public record NextTopic(String selection, @Nullable String lab) {
       return Optional.empty();
     }
     LessonMethod current = failed.isEmpty() ? ran.get(ran.size() - 1) : failed.get(0);
-    Assignment assignment =
-        current.lab() == null
-            ? Assignment.of(Part.of(current))
-            : new Assignment(null, current.lab());
+    Assignment assignment = Assignment.of(current);
     List<LessonMethod> labTests = course.includedTests(assignment);
     Set<String> ranIds = ran.stream().map(LessonMethod::id).collect(Collectors.toSet());
     Set<String> topics =

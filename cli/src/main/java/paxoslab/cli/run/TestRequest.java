@@ -10,6 +10,7 @@ import paxoslab.report.Grading.LabLimit;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.RunOptions;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 
 /**
@@ -98,7 +99,10 @@ record TestRequest(
      */
     Assignment assignment() {
       boolean crashes = tests.stream().anyMatch(test -> test.isOwn() || Part.of(test) == Part.D);
-      return new Assignment(crashes ? Part.D : null, tests.get(0).lab());
+      return switch (Assignment.of(tests.getFirst())) {
+        case Part _ -> crashes ? Part.D : Part.A;
+        case LabAssignment lab -> lab;
+      };
     }
   }
 

@@ -28,6 +28,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
@@ -236,7 +237,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
   /** The reference solution, with the named seeded bug unless the name is empty. */
   Sources sources(String seededBug, LessonMethod test) {
     InstalledLab lab = test.lab();
-    Assignment assignment = lab == null ? Assignment.of(Part.of(test)) : new Assignment(null, lab);
+    Assignment assignment = lab == null ? Assignment.of(Part.of(test)) : new LabAssignment(lab);
     if (seededBug.isEmpty()) {
       return assignment.sources(InstalledLab.REFERENCE, root);
     }

@@ -25,6 +25,7 @@ import paxoslab.lab.Labs;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.LiveCluster;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -241,7 +242,7 @@ class LiveClusterTest {
     Solution buggy =
         new FaultTrial(raft.referenceInStudentPackage(ROOT), List.of())
             .broken(FaultFile.read(raft.seededBugFolder().resolve("any-log-wins.fault")));
-    LiveCluster cluster = LiveCluster.of(new Assignment(null, raft), 3);
+    LiveCluster cluster = LiveCluster.of(new LabAssignment(raft), 3);
     Classroom room = new Classroom(new LiveSession(cluster, buggy, Map.of()));
     room.stepUntil(() -> selected(room).leads());
     int leader = room.commands.selectedServer();
