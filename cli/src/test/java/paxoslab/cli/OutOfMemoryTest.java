@@ -37,7 +37,7 @@ class OutOfMemoryTest {
         sink -> {
           sink.header(new Header("A01", "Large", 1, Map.of(), List.of(), null, null, 1));
           for (int id = 0; id < 200; id++) {
-            sink.event(new TraceEvent.Note(id, id, text));
+            sink.event(new TraceEvent.Caption(id, id, text));
           }
         });
     ProcessBuilder builder =

@@ -14,15 +14,27 @@ import paxoslab.check.restart.CrashExplainer;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Deaf;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Disk;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.Drop;
+import paxoslab.trace.TraceEvent.Duplicate;
+import paxoslab.trace.TraceEvent.Heal;
+import paxoslab.trace.TraceEvent.Invoke;
 import paxoslab.trace.TraceEvent.Kill;
+import paxoslab.trace.TraceEvent.Log;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.Note;
+import paxoslab.trace.TraceEvent.Partition;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Restart;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Return;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.trace.TraceEvent.Timer;
 
@@ -104,61 +116,44 @@ final class GroupChecks {
     return localIndexByRun[node] < size;
   }
 
-  private boolean involvesMember(int from, int to) {
-    return isMember(from) || isMember(to);
-  }
-
   /** Returns the event with local indices, or null if the group's checks don't need it. */
   private @Nullable TraceEvent toLocalNumbering(TraceEvent event) {
-    if (event instanceof Send e && involvesMember(e.from(), e.to())) {
-      return new Send(
-          e.id(),
-          e.t(),
-          e.rpc(),
-          localIndex(e.from()),
-          localIndex(e.to()),
-          e.msg(),
-          e.cause(),
-          e.at());
-    } else if (event instanceof Reply e && involvesMember(e.from(), e.to())) {
-      return new Reply(
-          e.id(),
-          e.t(),
-          e.rpc(),
-          localIndex(e.from()),
-          localIndex(e.to()),
-          e.msg(),
-          e.cause(),
-          e.at());
-    } else if (event instanceof Deliver e && involvesMember(e.from(), e.to())) {
-      return new Deliver(
-          e.id(), e.t(), e.rpc(), localIndex(e.from()), localIndex(e.to()), e.send());
-    } else if (event instanceof DeliverReply e && involvesMember(e.from(), e.to())) {
-      return new DeliverReply(
-          e.id(), e.t(), e.rpc(), localIndex(e.from()), localIndex(e.to()), e.send());
-    } else if (event.peer() == TraceEvent.NONE) {
-      return event;
+    if (!concernsGroup(event)) {
+      return null;
     }
-    return isMember(event.peer()) ? withPeer(event, localIndex(event.peer())) : null;
+    int id = event.id();
+    long t = event.t();
+    int peer = event.peer() == TraceEvent.NONE ? TraceEvent.NONE : localIndex(event.peer());
+    return switch (event) {
+      case Send e -> new Send(id, t, e.rpc(), peer, localIndex(e.to()), e.msg(), e.cause(), e.at());
+      case Reply e ->
+          new Reply(id, t, e.rpc(), peer, localIndex(e.to()), e.msg(), e.cause(), e.at());
+      case Deliver e -> new Deliver(id, t, e.rpc(), localIndex(e.from()), peer, e.send());
+      case DeliverReply e -> new DeliverReply(id, t, e.rpc(), localIndex(e.from()), peer, e.send());
+      case Start e -> new Start(id, t, peer, e.seq(), e.value(), e.cause(), e.at());
+      case Done e -> new Done(id, t, peer, e.seq(), e.cause(), e.at());
+      case StatusIs e -> new StatusIs(id, t, peer, e.seq(), e.fate(), e.value(), e.cause(), e.at());
+      case MinIs e -> new MinIs(id, t, peer, e.number(), e.cause(), e.at());
+      case MaxIs e -> new MaxIs(id, t, peer, e.number(), e.cause(), e.at());
+      case Timeout e -> new Timeout(id, t, e.rpc(), peer, e.send());
+      case Timer e -> new Timer(id, t, peer, e.cause());
+      case Kill _ -> new Kill(id, t, peer);
+      case Restart e -> new Restart(id, t, peer, e.memory());
+      case Disk e -> new Disk(id, t, peer, e.op(), e.name(), e.value(), e.cause(), e.at());
+      case Drop _, Duplicate _, Partition _, Heal _ -> event;
+      case Note _ -> peer == TraceEvent.NONE ? event : null;
+      // A group has no clients, and neither deafness nor output can violate a rule.
+      case Invoke _, Return _, Deaf _, Log _ -> null;
+    };
   }
 
-  private static @Nullable TraceEvent withPeer(TraceEvent event, int peer) {
-    if (event instanceof Call e) {
-      return new Call(e.id(), e.t(), peer, e.op(), e.seq(), e.value(), e.key(), e.cause(), e.at());
-    } else if (event instanceof Result e) {
-      return new Result(
-          e.id(), e.t(), peer, e.op(), e.seq(), e.fate(), e.value(), e.number(), e.cause(), e.at());
-    } else if (event instanceof Timeout e) {
-      return new Timeout(e.id(), e.t(), e.rpc(), peer, e.send());
-    } else if (event instanceof Timer e) {
-      return new Timer(e.id(), e.t(), peer, e.cause());
-    } else if (event instanceof Kill e) {
-      return new Kill(e.id(), e.t(), peer);
-    } else if (event instanceof Restart e) {
-      return new Restart(e.id(), e.t(), peer, e.memory());
-    } else if (event instanceof Disk e) {
-      return new Disk(e.id(), e.t(), peer, e.op(), e.name(), e.value(), e.cause(), e.at());
-    }
-    return null; // A peer's log output can't violate a rule.
+  private boolean concernsGroup(TraceEvent event) {
+    return switch (event) {
+      case Send e -> isMember(e.from()) || isMember(e.to());
+      case Reply e -> isMember(e.from()) || isMember(e.to());
+      case Deliver e -> isMember(e.from()) || isMember(e.to());
+      case DeliverReply e -> isMember(e.from()) || isMember(e.to());
+      default -> event.peer() == TraceEvent.NONE || isMember(event.peer());
+    };
   }
 }

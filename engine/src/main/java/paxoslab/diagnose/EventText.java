@@ -13,7 +13,6 @@ import paxoslab.api.PrepareReply;
 import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
 import paxoslab.api.SeqReply;
-import paxoslab.topology.FaultNote;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
@@ -127,7 +126,7 @@ public final class EventText {
       return who + (log.isClaim() ? " " : " logs: ") + Brief.oneLine(log.text());
     } else if (event instanceof TraceEvent.Note note) {
       return (note.peer() == TraceEvent.NONE ? "" : who + " ")
-          + Brief.oneLine(FaultNote.shown(note, this::name));
+          + Brief.oneLine(note.shown(this::name));
     }
     throw new IllegalArgumentException("no words for " + event);
   }

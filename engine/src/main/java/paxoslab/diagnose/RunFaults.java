@@ -6,8 +6,6 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import paxoslab.topology.FaultHistory;
-import paxoslab.topology.FaultNote;
-import paxoslab.topology.FaultNote.SlowSync;
 import paxoslab.topology.InjectedFault;
 import paxoslab.topology.InjectedFault.Clog;
 import paxoslab.topology.InjectedFault.Crash;
@@ -62,8 +60,7 @@ public final class RunFaults {
     faults.addAll(
         nameOrCount(
             history.all(Pause.class), pause -> "a pause of " + node.apply(pause), "pauses"));
-    long slowSyncs =
-        trace.events().stream().filter(event -> FaultNote.of(event) instanceof SlowSync).count();
+    long slowSyncs = trace.events().stream().filter(TraceEvent.SlowSync.class::isInstance).count();
     faults.addAll(countUnlessZero(slowSyncs, "slow sync"));
     faults.addAll(describeMessageFaults(trace.events()));
     return Phrases.joinWithAnd(faults);

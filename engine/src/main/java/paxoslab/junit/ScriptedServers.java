@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 import paxoslab.lab.InstalledLab;
 import paxoslab.sim.World;
-import paxoslab.trace.Trace;
 import paxoslab.wire.Decoder;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.LabReply;
@@ -81,7 +80,7 @@ final class ScriptedServers {
     }
     if (scripted.isEmpty()) {
       // Deferred until time passes, when the test has named all its scripted servers.
-      world.at(world.now(), () -> world.note(caption()));
+      world.at(world.now(), () -> world.noteScripted(scripted.stream().map(names::apply).toList()));
     }
     scripted.add(server);
     world.play(
@@ -93,14 +92,6 @@ final class ScriptedServers {
           Record reply = handler.apply(decode.apply((Record) request));
           return reply == null ? null : encode.apply(reply);
         });
-  }
-
-  private String caption() {
-    return Trace.PLAYS
-        + scripted.stream()
-            .map(names::apply)
-            .reduce((left, right) -> left + ", " + right)
-            .orElseThrow();
   }
 
   void send(int from, int to, Record request, Consumer<Record> listener) {

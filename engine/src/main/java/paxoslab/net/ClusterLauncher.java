@@ -329,7 +329,7 @@ public final class ClusterLauncher implements AutoCloseable {
     serverNamed(name).delayMicros = TimeUnit.MILLISECONDS.toMicros(millis);
     updateLinks();
     String note = "messages to and from %s take %d ms longer".formatted(name, millis);
-    recordFault((id, t) -> new TraceEvent.Note(id, t, note));
+    recordFault((id, t) -> new TraceEvent.Caption(id, t, note));
     return note;
   }
 

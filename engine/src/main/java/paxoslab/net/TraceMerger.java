@@ -274,7 +274,7 @@ final class TraceMerger {
       return journal.write((id, t) -> new TraceEvent.Timer(id, t, node, setBy));
     } else if (stimulus instanceof Stimulus.Start start) {
       return journal.write(
-          (id, t) -> new TraceEvent.Call(id, t, node, "start", start.seq(), start.value()));
+          (id, t) -> new TraceEvent.Start(id, t, node, start.seq(), start.value()));
     } else if (stimulus instanceof Stimulus.Invoke invoke) {
       return journal.writeCall(node, invoke);
     }

@@ -6,7 +6,13 @@ import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.Invoke;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.Return;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 
 /** The time of a run, and the events so far: numbers each event and passes it on. */
 public final class Journal {
@@ -77,13 +83,18 @@ public final class Journal {
   /** Writes what a node did, if the effect alone tells the whole event; ignores other effects. */
   public void write(int node, Effect effect, int cause) {
     if (effect instanceof Effect.StatusIs s) {
-      write((id, t) ->
-          Result.status(id, t, node, s.seq(), s.fate(), s.value(), cause).answeredAt(s.at()));
+      write((id, t) -> new StatusIs(id, t, node, s.seq(), s.fate(), s.value(), cause, s.at()));
     } else if (effect instanceof Effect.NumberIs n) {
-      write((id, t) -> Result.number(id, t, node, n.op(), n.number(), cause).answeredAt(n.at()));
+      this.<TraceEvent>write((id, t) ->
+          n.op().equals("min")
+              ? new MinIs(id, t, node, n.number(), cause, n.at())
+              : new MaxIs(id, t, node, n.number(), cause, n.at()));
     } else if (effect instanceof Effect.PeerCalled c) {
-      write((id, t) ->
-          new TraceEvent.Call(id, t, node, c.op(), c.seq(), c.value(), null, cause, c.at()));
+      this.<TraceEvent>write((id, t) ->
+          c.op().equals("start")
+              ? new Start(
+                  id, t, node, c.seq(), java.util.Objects.requireNonNull(c.value()), cause, c.at())
+              : new Done(id, t, node, c.seq(), cause, c.at()));
     } else if (effect instanceof Effect.LogLine l) {
       write(
           (id, t) -> new TraceEvent.Log(id, t, node, l.text(), l.name(), l.value(), cause, l.at()));
@@ -97,14 +108,12 @@ public final class Journal {
 
   /** Writes that a client begins an operation. */
   public TraceEvent writeCall(int client, Stimulus.Invoke begun) {
-    return write((id, t) ->
-        new TraceEvent.Call(
-            id, t, client, begun.op(), begun.call(), begun.value(), begun.key(), TraceEvent.NONE));
+    return write(
+        (id, t) -> new Invoke(id, t, client, begun.op(), begun.call(), begun.key(), begun.value()));
   }
 
   /** Writes that a client's operation is complete. */
   public void writeResult(int client, Stimulus.Invoke begun, Effect.Completed end, int cause) {
-    write((id, t) ->
-        TraceEvent.Result.ofStore(id, t, client, begun.op(), begun.call(), end.value(), cause));
+    write((id, t) -> new Return(id, t, client, begun.op(), begun.call(), end.value(), cause));
   }
 }

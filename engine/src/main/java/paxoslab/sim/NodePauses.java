@@ -1,7 +1,8 @@
 package paxoslab.sim;
 
 import java.util.Arrays;
-import paxoslab.topology.FaultNote;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.VirtualTime;
 
 /**
  * Pauses nodes, as a long garbage collection or a suspended machine does. The clock keeps running,
@@ -38,12 +39,12 @@ final class NodePauses {
     resumeTimes[node] = end;
     String key = "resume/" + node + '/' + pauseCounts[node]++ + '/';
     Arrays.setAll(lag[node], from -> from == node ? 0 : drawLag(key + from));
-    world.noteTimingFault(node, FaultNote.pauseText(micros));
+    world.journal.write((id, t) -> new TraceEvent.Pause(id, t, node, VirtualTime.rounded(micros)));
     world.at(
         end,
         () -> {
           if (resumeTimes[node] == end) {
-            world.noteTimingFault(node, FaultNote.RESUMES);
+            world.journal.write((id, t) -> new TraceEvent.Resume(id, t, node));
           }
         });
   }

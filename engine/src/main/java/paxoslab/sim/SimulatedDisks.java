@@ -1,5 +1,6 @@
 package paxoslab.sim;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
@@ -9,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.sim.Traffic.PendingStimulus;
-import paxoslab.topology.FaultNote;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Value;
 
 /**
@@ -127,7 +128,8 @@ final class SimulatedDisks {
     busyUntil[node] = Math.max(busyUntil[node], world.now() + syncMicros);
     long microsUntilDone = busyUntil[node] - world.now();
     if (syncMicros > SYNC_MICROS) {
-      world.noteTimingFault(node, FaultNote.slowSyncText(microsUntilDone));
+      Duration length = VirtualTime.rounded(microsUntilDone);
+      world.journal.write((id, t) -> new TraceEvent.SlowSync(id, t, node, length));
     }
     world.traffic.schedule(
         microsUntilDone, new Agenda.DiskSynced(node, sync.timer(), upTo, eventId));

@@ -32,7 +32,7 @@ public record ActiveFaults(int peers, List<InjectedFault> all) {
     return event instanceof TraceEvent.Partition
         || event instanceof TraceEvent.Heal
         || event instanceof TraceEvent.Deaf
-        || FaultNote.of(event) instanceof FaultNote.Link;
+        || event instanceof TraceEvent.Clog;
   }
 
   /** True for a partition or a heal, as opposed to the change of one link or node. */
@@ -55,16 +55,15 @@ public record ActiveFaults(int peers, List<InjectedFault> all) {
       return change.deaf() ? with(new Deafness(event), same) : without(same);
     } else if (event instanceof TraceEvent.Partition partition) {
       return afterCut(new CutLinks(event, partition.cut(), peers));
-    }
-    FaultNote note = FaultNote.of(event);
-    if (note instanceof FaultNote.Link link) {
+    } else if (event instanceof TraceEvent.Clog link) {
       Predicate<InjectedFault> same =
           fault ->
               fault instanceof Clog clog && clog.from() == link.from() && clog.to() == link.to();
-      return link.isClogged() ? with(new Clog(event, link.from(), link.to()), same) : without(same);
-    } else if (note instanceof FaultNote.Pause pause) {
-      Predicate<InjectedFault> same = ofNode(Pause.class, event);
-      return pause == FaultNote.Pause.BEGINS ? with(new Pause(event), same) : without(same);
+      return link.clogged() ? with(new Clog(event, link.from(), link.to()), same) : without(same);
+    } else if (event instanceof TraceEvent.Pause) {
+      return with(new Pause(event), ofNode(Pause.class, event));
+    } else if (event instanceof TraceEvent.Resume) {
+      return without(ofNode(Pause.class, event));
     }
     return this;
   }

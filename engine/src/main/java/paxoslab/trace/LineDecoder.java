@@ -13,7 +13,14 @@ import paxoslab.rules.Severity;
 import paxoslab.trace.Facts.Budget;
 import paxoslab.trace.Header.ScenarioSpan;
 import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.Invoke;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Return;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.LineNote;
@@ -255,23 +262,28 @@ final class LineDecoder {
 
   private TraceEvent readNote(JsonValue line, int id, long time) throws TraceFormatException {
     if (!line.has("peer")) {
-      return new TraceEvent.Note(id, time, line.string("text"));
+      return NoteCodec.aboutRun(id, time, line.string("text"));
     }
     boolean affectsTiming = !line.has("timing") || line.isTrue("timing");
-    return new TraceEvent.Note(
+    return NoteCodec.aboutNode(
         id, time, readNodeIndex(line, "peer"), line.string("text"), affectsTiming);
   }
 
-  /** Reads the application's call of a Paxos peer or of a client. */
+  /** Reads the application's call of a client, which has a key, or else of a Paxos peer. */
   private TraceEvent readCall(JsonValue line, int id, long time) throws TraceFormatException {
     int peer = readNodeIndex(line, "peer");
     String op = readOperation(line, "start", "done", "get", "put", "append");
     int seq = line.get("seq").intValue();
-    Value value =
-        expectsField(line, "value", List.of("start", "put", "append")) ? readValue(line) : null;
-    String key =
-        expectsField(line, "key", List.of("get", "put", "append")) ? line.string("key") : null;
-    return new Call(id, time, peer, op, seq, value, key, readCause(line, id), readSourceLine(line));
+    int cause = readCause(line, id);
+    if (!expectsField(line, "key", List.of("get", "put", "append"))) {
+      if (op.equals("start")) {
+        return new Start(id, time, peer, seq, readValue(line), cause, readSourceLine(line));
+      } else if (op.equals("done")) {
+        return new Done(id, time, peer, seq, cause, readSourceLine(line));
+      }
+    }
+    Value value = expectsField(line, "value", List.of("put", "append")) ? readValue(line) : null;
+    return new Invoke(id, time, peer, op, seq, line.string("key"), value);
   }
 
   /**
@@ -281,19 +293,23 @@ final class LineDecoder {
   private TraceEvent readResult(JsonValue line, int id, long time) throws TraceFormatException {
     int peer = readNodeIndex(line, "peer");
     String op = readOperation(line, "status", "min", "max", "get", "put", "append");
+    int cause = readCause(line, id);
     if (expectsField(line, "number", List.of("min", "max"))) {
-      return Result.number(id, time, peer, op, line.get("number").intValue(), readCause(line, id))
-          .answeredAt(readSourceLine(line));
+      int number = line.get("number").intValue();
+      return switch (op) {
+        case "min" -> new MinIs(id, time, peer, number, cause, readSourceLine(line));
+        case "max" -> new MaxIs(id, time, peer, number, cause, readSourceLine(line));
+        default -> throw line.get("op").notOneOfError(List.of("min", "max"));
+      };
     }
     int seq = line.get("seq").intValue();
     if (expectsField(line, "fate", List.of("status"))) {
       Fate fate = line.get("fate").enumValue(Fate.values());
       Value chosen = line.has("value") ? readValue(line) : null;
-      return Result.status(id, time, peer, seq, fate, chosen, readCause(line, id))
-          .answeredAt(readSourceLine(line));
+      return new StatusIs(id, time, peer, seq, fate, chosen, cause, readSourceLine(line));
     }
     Value value = expectsField(line, "value", List.of("get")) ? readValue(line) : null;
-    return Result.ofStore(id, time, peer, op, seq, value, readCause(line, id));
+    return new Return(id, time, peer, op, seq, value, cause);
   }
 
   /**

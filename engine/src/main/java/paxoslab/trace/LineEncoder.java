@@ -9,6 +9,28 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.rules.RuleEntry;
 import paxoslab.trace.Facts.Budget;
 import paxoslab.trace.Header.ScenarioSpan;
+import paxoslab.trace.TraceEvent.Deaf;
+import paxoslab.trace.TraceEvent.Deliver;
+import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Disk;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.Drop;
+import paxoslab.trace.TraceEvent.Duplicate;
+import paxoslab.trace.TraceEvent.Heal;
+import paxoslab.trace.TraceEvent.Invoke;
+import paxoslab.trace.TraceEvent.Kill;
+import paxoslab.trace.TraceEvent.Log;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.Partition;
+import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.trace.TraceEvent.Restart;
+import paxoslab.trace.TraceEvent.Return;
+import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
+import paxoslab.trace.TraceEvent.Timeout;
+import paxoslab.trace.TraceEvent.Timer;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.LineNote;
@@ -192,14 +214,26 @@ final class LineEncoder {
     }
     begin().reference("id", event.id()).number("t", event.t());
     text("kind", RecordType.of(event).name());
-    if (event instanceof TraceEvent.Call call) {
-      call(call);
-    } else if (event instanceof TraceEvent.Result result) {
-      result(result);
-    } else if (event instanceof TraceEvent.Note note) {
-      note(note);
-    } else {
-      components(event);
+    switch (event) {
+      case TraceEvent.Call call -> call(call);
+      case TraceEvent.Result result -> result(result);
+      case TraceEvent.Note note -> note(note);
+      case Send _,
+          Reply _,
+          Deliver _,
+          DeliverReply _,
+          Drop _,
+          Duplicate _,
+          Timeout _,
+          Timer _,
+          Partition _,
+          Heal _,
+          Deaf _,
+          Kill _,
+          Restart _,
+          Disk _,
+          Log _ ->
+          components(event);
     }
     reference("cause", event.cause());
     // The student's line is not part of the comparable form.
@@ -208,32 +242,40 @@ final class LineEncoder {
 
   private void note(TraceEvent.Note note) {
     if (note.peer() == TraceEvent.NONE) {
-      text("text", note.text());
+      text("text", NoteCodec.text(note));
       return;
     }
-    number("peer", note.peer()).text("text", note.text());
+    number("peer", note.peer()).text("text", NoteCodec.text(note));
     // True is the default, because all such notes of earlier versions were about timing.
-    if (!note.timing()) {
+    if (!note.affectsTiming()) {
       key("timing").append(false);
     }
   }
 
   private void call(TraceEvent.Call call) {
-    number("peer", call.peer()).text("op", call.op()).number("seq", call.seq());
-    textOrNothing("key", call.key()).value("value", call.value());
+    number("peer", call.peer());
+    switch (call) {
+      case Start start ->
+          text("op", "start").number("seq", start.seq()).value("value", start.value());
+      case Done done -> text("op", "done").number("seq", done.seq());
+      case Invoke invoke -> {
+        text("op", invoke.op()).number("seq", invoke.seq());
+        text("key", invoke.key()).value("value", invoke.value());
+      }
+    }
   }
 
   private void result(TraceEvent.Result result) {
-    number("peer", result.peer()).text("op", result.op());
-    if (result.seq() == TraceEvent.NONE) {
-      number("number", result.number());
-      return;
+    number("peer", result.peer());
+    switch (result) {
+      case StatusIs status -> {
+        text("op", "status").number("seq", status.seq());
+        constant("fate", status.fate()).value("value", status.value());
+      }
+      case MinIs min -> text("op", "min").number("number", min.number());
+      case MaxIs max -> text("op", "max").number("number", max.number());
+      case Return end -> text("op", end.op()).number("seq", end.seq()).value("value", end.value());
     }
-    number("seq", result.seq());
-    if (result.fate() != null) {
-      constant("fate", result.fate());
-    }
-    value("value", result.value());
   }
 
   /** The components of an event or a message, except those that every event has. */

@@ -21,7 +21,8 @@ import paxoslab.wire.RecordClass;
 /**
  * Describes the record class of an event or message, so that traces can be written and read by
  * reflection. Each component of the record becomes a JSON field of the same name, in the same
- * order.
+ * order. Calls, results and notes are the exception: the records of each share one type, which has
+ * no components.
  *
  * @param name the type's name in traces, such as {@code deliver-reply} or {@code PrepareArgs}
  */
@@ -49,7 +50,16 @@ record RecordType(String name, Class<?> type, List<RecordComponent> components) 
 
   static {
     for (Map<String, RecordType> types : List.of(EVENTS, REQUESTS, REPLIES)) {
-      types.values().forEach(type -> BY_CLASS.put(type.type, type));
+      types.values().forEach(type -> register(type.type, type));
+    }
+  }
+
+  private static void register(Class<?> member, RecordType type) {
+    BY_CLASS.put(member, type);
+    if (member.isSealed()) {
+      for (Class<?> subtype : member.getPermittedSubclasses()) {
+        register(subtype, type);
+      }
     }
   }
 
@@ -69,7 +79,9 @@ record RecordType(String name, Class<?> type, List<RecordComponent> components) 
           TraceEvent.class.isAssignableFrom(type)
               ? simpleName.replaceAll("(?<=[a-z])(?=[A-Z])", "-").toLowerCase(Locale.ROOT)
               : simpleName;
-      byName.put(name, new RecordType(name, type, List.of(type.getRecordComponents())));
+      List<RecordComponent> components =
+          type.isRecord() ? List.of(type.getRecordComponents()) : List.of();
+      byName.put(name, new RecordType(name, type, components));
     }
     return byName;
   }

@@ -4,6 +4,29 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import paxoslab.trace.TraceEvent.Deaf;
+import paxoslab.trace.TraceEvent.Deliver;
+import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Disk;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.Drop;
+import paxoslab.trace.TraceEvent.Duplicate;
+import paxoslab.trace.TraceEvent.Heal;
+import paxoslab.trace.TraceEvent.Invoke;
+import paxoslab.trace.TraceEvent.Kill;
+import paxoslab.trace.TraceEvent.Log;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.Note;
+import paxoslab.trace.TraceEvent.Partition;
+import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.trace.TraceEvent.Restart;
+import paxoslab.trace.TraceEvent.Return;
+import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
+import paxoslab.trace.TraceEvent.Timeout;
+import paxoslab.trace.TraceEvent.Timer;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 
@@ -61,47 +84,33 @@ public final class ShivizLog {
   }
 
   private String text(TraceEvent event) {
-    if (event instanceof TraceEvent.Call e) {
-      String about = String.valueOf(e.isStores() ? e.key() : e.seq());
-      String value = e.value() == null ? "" : e.value().toString();
-      return e.op() + "(" + about + (about.isEmpty() || value.isEmpty() ? "" : ", ") + value + ")";
-    } else if (event instanceof TraceEvent.Result e) {
-      return result(e);
-    }
-    boolean isOver = event instanceof TraceEvent.Deaf deaf && !deaf.deaf();
-    return (isOver ? "not " : "") + RecordType.of(event).name() + detail(event);
+    String kind = RecordType.of(event).name();
+    return switch (event) {
+      case Start e -> "start(" + e.seq() + ", " + e.value() + ")";
+      case Done e -> "done(" + e.seq() + ")";
+      case Invoke e -> e.op() + "(" + arguments(e) + ")";
+      case StatusIs e ->
+          "status(" + e.seq() + ") is " + e.fate() + (e.value() == null ? "" : " " + e.value());
+      case MinIs e -> "min() is " + e.number();
+      case MaxIs e -> "max() is " + e.number();
+      case Return e -> e.op() + " is complete" + (e.value() == null ? "" : ": " + e.value());
+      case Send e -> kind + " to " + hostName(e.to()) + ": " + words(e.msg());
+      case Reply e -> kind + " to " + hostName(e.to()) + ": " + words(e.msg());
+      case Deliver e -> kind + " from " + hostName(e.from());
+      case DeliverReply e -> kind + " from " + hostName(e.from());
+      case Drop e -> kind + " of " + e.send() + ": " + JsonValue.jsonName(e.why());
+      case Duplicate e -> kind + " of " + e.send();
+      case Log e -> kind + ": " + e.text();
+      case Note e -> kind + ": " + e.shown(this::hostName);
+      case Partition e -> kind + " " + e.groups();
+      case Deaf e -> e.deaf() ? kind : "not " + kind;
+      case Timeout _, Timer _, Heal _, Kill _, Restart _, Disk _ -> kind;
+    };
   }
 
-  private static String result(TraceEvent.Result e) {
-    if (e.isStores()) {
-      return e.op() + " is complete" + (e.value() == null ? "" : ": " + e.value());
-    } else if (!e.op().equals("status")) {
-      return e.op() + "() is " + e.number();
-    }
-    return "status(" + e.seq() + ") is " + e.fate() + (e.value() == null ? "" : " " + e.value());
-  }
-
-  private String detail(TraceEvent event) {
-    if (event instanceof TraceEvent.Send e) {
-      return " to " + hostName(e.to()) + ": " + words(e.msg());
-    } else if (event instanceof TraceEvent.Deliver e) {
-      return " from " + hostName(e.from());
-    } else if (event instanceof TraceEvent.Reply e) {
-      return " to " + hostName(e.to()) + ": " + words(e.msg());
-    } else if (event instanceof TraceEvent.DeliverReply e) {
-      return " from " + hostName(e.from());
-    } else if (event instanceof TraceEvent.Drop e) {
-      return " of " + e.send() + ": " + JsonValue.jsonName(e.why());
-    } else if (event instanceof TraceEvent.Duplicate e) {
-      return " of " + e.send();
-    } else if (event instanceof TraceEvent.Log e) {
-      return ": " + e.text();
-    } else if (event instanceof TraceEvent.Note e) {
-      return ": " + e.shown();
-    } else if (event instanceof TraceEvent.Partition e) {
-      return " " + e.groups();
-    }
-    return "";
+  private static String arguments(Invoke call) {
+    String value = call.value() == null ? "" : call.value().toString();
+    return call.key() + (call.key().isEmpty() || value.isEmpty() ? "" : ", ") + value;
   }
 
   private static String words(Object message) {

@@ -1,7 +1,9 @@
 package paxoslab.trace;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.api.Request;
@@ -47,48 +49,88 @@ public sealed interface TraceEvent {
     return NONE;
   }
 
+  /** The application calls a Paxos peer or a client. */
+  sealed interface Call extends TraceEvent {
+    // OLD
+    @Deprecated
+    default String op() {
+      return this instanceof Start ? "start" : "done";
+    }
+
+    @Deprecated
+    default int seq() {
+      throw new AssertionError();
+    }
+
+    @Deprecated
+    default @Nullable Value value() {
+      return null;
+    }
+
+    @Deprecated
+    default @Nullable String key() {
+      return null;
+    }
+
+    @Deprecated
+    default boolean isStores() {
+      return this instanceof Invoke;
+    }
+
+    @Deprecated
+    default List<Value> arguments() {
+      Value v = value();
+      return v == null ? List.of() : v instanceof Value.Sequence s ? s.items() : List.of(v);
+    }
+    // END
+  }
+
   /**
-   * The application calls a peer: {@code start} or {@code done}. Or it calls a client of a store,
-   * which is {@code peer} then: {@code get}, {@code put} or {@code append}; {@code seq} numbers
-   * that client's operations from 0.
-   *
-   * @param value what is proposed, put or appended; null for {@code done} and {@code get}
-   * @param key that of the store; null for {@code start} and {@code done}
-   * @param cause what a server handled when it called its peer; NONE if a scenario calls
+   * A call of a Paxos peer. If a server calls, the {@code cause} is what it was handling; if a test
+   * calls, it is NONE.
    */
-  record Call(
-      int id,
-      long t,
-      int peer,
-      String op,
-      int seq,
-      @Nullable Value value,
-      @Nullable String key,
-      int cause,
-      @Nullable String at)
-      implements TraceEvent {
-    /** A call at no line of the student's. */
-    public Call(
-        int id,
-        long t,
-        int peer,
-        String op,
-        int seq,
-        @Nullable Value value,
-        @Nullable String key,
-        int cause) {
-      this(id, t, peer, op, seq, value, key, cause, null);
-    }
+  sealed interface PeerCall extends Call {
+    /** The instance. */
+    // OLD
+    @Override
+    @SuppressWarnings("deprecation")
+    // END
+    int seq();
+  }
 
-    /** A scenario calls a peer. */
-    public Call(int id, long t, int peer, String op, int seq, @Nullable Value value) {
-      this(id, t, peer, op, seq, value, null, NONE);
+  /** {@code start(seq, value)}: the peer is asked to propose a value. */
+  record Start(int id, long t, int peer, int seq, Value value, int cause, @Nullable String at)
+      implements PeerCall {
+    /** A test's call. */
+    public Start(int id, long t, int peer, int seq, Value value) {
+      this(id, t, peer, seq, value, NONE, null);
     }
+  }
 
-    /** The arguments of an operation in a lab other than Paxos: the key, if any, comes first. */
+  /** {@code done(seq)}: the application no longer needs the instances up to {@code seq}. */
+  record Done(int id, long t, int peer, int seq, int cause, @Nullable String at)
+      implements PeerCall {
+    /** A test's call. */
+    public Done(int id, long t, int peer, int seq) {
+      this(id, t, peer, seq, NONE, null);
+    }
+  }
+
+  /**
+   * A client begins an operation.
+   *
+   * @param peer the client
+   * @param op the name of the client's method, which the lab chooses
+   * @param seq numbers this client's operations from 0
+   * @param key the first argument if that is a string; otherwise ""
+   * @param value the remaining argument, a sequence if there are several, or null if there is none
+   */
+  record Invoke(int id, long t, int peer, String op, int seq, String key, @Nullable Value value)
+      implements Call {
+    /** The arguments, of which the key, if any, comes first. */
     public List<Value> arguments() {
       List<Value> all = new ArrayList<>();
-      if (key != null && !key.isEmpty()) {
+      if (!key.isEmpty()) {
         all.add(new Value.Text(key));
       }
       if (value instanceof Value.Sequence others) {
@@ -98,63 +140,87 @@ public sealed interface TraceEvent {
       }
       return all;
     }
-
-    /** True if a client is called. */
-    public boolean isStores() {
-      return key != null;
-    }
   }
 
+  /** A Paxos peer or a client returns something to the application. */
+  sealed interface Result extends TraceEvent {
+    // OLD
+    @Deprecated
+    default String op() {
+      return this instanceof StatusIs ? "status" : this instanceof MinIs ? "min" : "max";
+    }
+
+    @Deprecated
+    default int seq() {
+      return NONE;
+    }
+
+    @Deprecated
+    default int number() {
+      return NONE;
+    }
+
+    @Deprecated
+    default @Nullable Fate fate() {
+      return null;
+    }
+
+    @Deprecated
+    default @Nullable Value value() {
+      return null;
+    }
+
+    @Deprecated
+    default boolean isChosen() {
+      return false;
+    }
+
+    @Deprecated
+    default boolean isStores() {
+      return this instanceof Return;
+    }
+    // END
+  }
+
+  /** A Paxos peer's answer. It is recorded at the first query, and then whenever it changes. */
+  sealed interface PeerAnswer extends Result {}
+
   /**
-   * A peer's answer, written when it is first asked and when the answer changes. For {@code op}
-   * "status": {@code seq}, {@code fate} and, if chosen, {@code value}; for "min" and "max": {@code
-   * number}. Or a client's operation {@code seq} is complete: "get" with its {@code value}, "put"
-   * or "append". Components that do not apply are NONE or null.
+   * The answer to {@code status(seq)}.
+   *
+   * @param value the chosen value; a faulty peer may omit it
    */
-  record Result(
+  record StatusIs(
       int id,
       long t,
       int peer,
-      String op,
       int seq,
-      @Nullable Fate fate,
+      Fate fate,
       @Nullable Value value,
-      int number,
       int cause,
       @Nullable String at)
-      implements TraceEvent {
-    /** An answer to {@code status(seq)}. */
-    public static Result status(
-        int id, long t, int peer, int seq, Fate fate, @Nullable Value value, int cause) {
-      return new Result(id, t, peer, "status", seq, fate, value, NONE, cause, null);
-    }
-
-    /** An answer to {@code min()} or {@code max()}. */
-    public static Result number(int id, long t, int peer, String op, int number, int cause) {
-      return new Result(id, t, peer, op, NONE, null, null, number, cause, null);
-    }
-
-    /** A client's operation is complete. */
-    public static Result ofStore(
-        int id, long t, int peer, String op, int seq, @Nullable Value value, int cause) {
-      return new Result(id, t, peer, op, seq, null, value, NONE, cause, null);
-    }
-
-    /** The same answer, given at this line of the student's. */
-    public Result answeredAt(@Nullable String line) {
-      return new Result(id, t, peer, op, seq, fate, value, number, cause, line);
-    }
-
-    /** True if a peer reports a decision. */
+      implements PeerAnswer {
+    /** True if the peer reports a decision. */
     public boolean isChosen() {
       return fate == Fate.CHOSEN;
     }
-
-    /** True if it is a client's operation that is complete. */
-    public boolean isStores() {
-      return seq != NONE && fate == null;
-    }
   }
+
+  /** The answer to {@code min()}. */
+  record MinIs(int id, long t, int peer, int number, int cause, @Nullable String at)
+      implements PeerAnswer {}
+
+  /** The answer to {@code max()}. */
+  record MaxIs(int id, long t, int peer, int number, int cause, @Nullable String at)
+      implements PeerAnswer {}
+
+  /**
+   * A client's operation is complete. Its {@link Invoke} has the same client, name and number.
+   *
+   * @param value null if the operation returns nothing
+   */
+  record Return(int id, long t, int peer, String op, int seq, @Nullable Value value, int cause)
+      implements Result {}
 
   /** A request leaves its sender; {@code rpc} numbers the call. */
   record Send(
@@ -296,32 +362,103 @@ public sealed interface TraceEvent {
     }
   }
 
-  /**
-   * The scenario speaks: shown as a caption.
-   *
-   * @param peer the node that has a fault, such as a pause, or NONE; the text continues its name
-   * @param timing true if that fault can make a correct node miss a deadline, or act too early
-   */
-  record Note(int id, long t, int peer, String text, boolean timing) implements TraceEvent {
-    /** A note about the whole run. */
-    public Note(int id, long t, String text) {
-      this(id, t, NONE, text, false);
+  /** Something that the test or the simulator says or does, and that is shown as a sentence. */
+  sealed interface Note extends TraceEvent {
+    /** The text for readers. If the note has a {@link #peer}, it continues that node's name. */
+    default String shown(IntFunction<String> nodeNames) {
+      return switch (this) {
+        case Caption caption -> caption.text();
+        case Scripted scripted -> scripted.shown();
+        case Clog clog ->
+            "the link from %s to %s is %s"
+                .formatted(
+                    nodeNames.apply(clog.from()),
+                    nodeNames.apply(clog.to()),
+                    clog.clogged() ? "clogged" : "open again");
+        case Pause pause -> "is paused" + lengthAfter(" for ", pause.length());
+        case Resume _ -> "resumes";
+        case SlowSync sync -> "has a slow disk" + lengthAfter(": its sync takes ", sync.length());
+        case NodeNote note -> note.text();
+      };
     }
 
-    /** The servers that this note declares to be scripted by the test; none for other notes. */
-    public List<String> scripted() {
-      return text.startsWith(Trace.PLAYS)
-          ? List.of(text.substring(Trace.PLAYS.length()).split(", "))
-          : List.of();
+    private static String lengthAfter(String words, @Nullable Duration length) {
+      return length == null ? "" : words + VirtualTime.format(length);
     }
 
-    /** The text for readers. It numbers the nodes, as the captions that saved scripts select do. */
+    /** True for a fault that can make a correct node miss a deadline, or act too early. */
+    default boolean affectsTiming() {
+      return switch (this) {
+        case Pause _, Resume _, SlowSync _ -> true;
+        case Caption _, Scripted _, Clog _ -> false;
+        case NodeNote note -> note.timing();
+      };
+    }
+
+    // OLD
+    @Deprecated
+    default String text() {
+      return NoteCodec.text(this);
+    }
+
+    @Deprecated
+    default boolean timing() {
+      return affectsTiming();
+    }
+
+    @Deprecated
+    default String shown() {
+      return shown(node -> "p" + node);
+    }
+
+    @Deprecated
+    default List<String> scripted() {
+      return this instanceof Scripted s ? s.servers() : List.of();
+    }
+    // END
+  }
+
+  /** The test's remark about the whole run. */
+  record Caption(int id, long t, String text) implements Note {}
+
+  /** From now on the test acts as these servers, which are given by their names. */
+  record Scripted(int id, long t, List<String> servers) implements Note {
+    public Scripted {
+      servers = List.copyOf(servers);
+    }
+
+    /** Such as {@code The test acts as s1, s2}. */
     public String shown() {
       // Until then the student's code has run there.
       String since = t == 0 ? "" : " from %s on".formatted(VirtualTime.format(t));
-      return scripted().isEmpty()
-          ? text
-          : "The test acts as " + String.join(", ", scripted()) + since;
+      return "The test acts as " + String.join(", ", servers) + since;
     }
   }
+
+  /** One direction of a link holds back its messages (or is open again). */
+  record Clog(int id, long t, int from, int to, boolean clogged) implements Note {}
+
+  /**
+   * A node stops running, until its {@link Resume} or its crash.
+   *
+   * @param length rounded as it is shown, because files keep no more; null if a file doesn't say
+   */
+  record Pause(int id, long t, int peer, @Nullable Duration length) implements Note {}
+
+  /** A paused node runs again. */
+  record Resume(int id, long t, int peer) implements Note {}
+
+  /**
+   * A node has just begun a sync that takes unusually long.
+   *
+   * @param length as that of a {@link Pause}
+   */
+  record SlowSync(int id, long t, int peer, @Nullable Duration length) implements Note {}
+
+  /**
+   * Anything else that happens to one node.
+   *
+   * @param timing see {@link #affectsTiming}
+   */
+  record NodeNote(int id, long t, int peer, String text, boolean timing) implements Note {}
 }

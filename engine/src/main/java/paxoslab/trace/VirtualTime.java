@@ -2,6 +2,8 @@ package paxoslab.trace;
 
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Formats the simulator's virtual time, which is in microseconds, for reports, diagrams and pages.
@@ -19,6 +21,19 @@ public final class VirtualTime {
   /** Rounds a time for use in a sentence: {@code 0 s}, {@code 40 ms}, {@code 28.5 s}. */
   public static String format(long micros) {
     return micros == 0 ? "0 s" : formatRounded(micros, 0, 1);
+  }
+
+  static String format(Duration length) {
+    return format(TimeUnit.MICROSECONDS.convert(length));
+  }
+
+  /** A length of time, rounded as {@link #format(long)} shows it. */
+  public static Duration rounded(long micros) {
+    long millis = toUnit(micros, MILLI_DIGITS, 0).longValue();
+    return Duration.ofMillis(
+        millis < 1_000
+            ? millis
+            : toUnit(micros, SECOND_DIGITS, 1).movePointRight(MILLI_DIGITS).longValue());
   }
 
   /**

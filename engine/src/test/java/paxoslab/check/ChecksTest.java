@@ -68,16 +68,16 @@ class ChecksTest {
     Value value = new Value.Text("a");
     List<TraceEvent> events =
         List.of(
-            new TraceEvent.Call(0, 0, client, "start", 0, value),
+            new TraceEvent.Start(0, 0, client, 0, value),
             new TraceEvent.Send(1, 0, 0, client, 0, new PrepareArgs(0, 1), 0, null),
             new TraceEvent.Deliver(2, 0, 0, client, 0, 1),
             new TraceEvent.Send(3, 0, 1, 0, client, new PrepareArgs(0, 2), 0, null),
             new TraceEvent.Deliver(4, 0, 1, 0, client, 3),
             new TraceEvent.Reply(5, 0, 1, client, 0, new PrepareReply(true, 2, -1, null), 4, null),
-            new TraceEvent.Call(6, 0, client, "done", 0, null),
-            TraceEvent.Result.status(7, 0, client, 0, Fate.CHOSEN, value, 0),
-            TraceEvent.Result.number(8, 0, client, "min", 1, 0),
-            TraceEvent.Result.number(9, 0, client, "max", 0, 0));
+            new TraceEvent.Done(6, 0, client, 0),
+            new TraceEvent.StatusIs(7, 0, client, 0, Fate.CHOSEN, value, 0, null),
+            new TraceEvent.MinIs(8, 0, client, 1, 0, null),
+            new TraceEvent.MaxIs(9, 0, client, 0, 0, null));
 
     assertThat(Checks.run(new Trace(header, List.of(), events, List.of()))).isNotEmpty();
   }

@@ -13,14 +13,17 @@ import paxoslab.api.Request;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Done;
 import paxoslab.trace.TraceEvent.Drop;
 import paxoslab.trace.TraceEvent.Duplicate;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
 import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.wire.Value;
 
@@ -75,7 +78,7 @@ final class ModelRun {
 
   private void start(ModelPeer peer, int seq) {
     Value value = new Value.Text("v" + peer.me + seq);
-    stimulus(new Call(id(), id(), peer.me, "start", seq, value));
+    stimulus(new Start(id(), id(), peer.me, seq, value));
     peer.start(seq, value);
     ask(peer.me);
     if (random.nextBoolean()) {
@@ -87,7 +90,7 @@ final class ModelRun {
     if (peer.status(seq) == Fate.PENDING) {
       return;
     }
-    stimulus(new Call(id(), id(), peer.me, "done", seq, null));
+    stimulus(new Done(id(), id(), peer.me, seq));
     peer.done(seq);
     ask(peer.me);
   }
@@ -187,14 +190,14 @@ final class ModelRun {
       Fate fate = peer.status(seq);
       Value value = fate == Fate.CHOSEN ? peer.chosen(seq) : null;
       if (changed(p + "status" + seq, fate + "" + value)) {
-        events.add(Result.status(id(), id(), p, seq, fate, value, cause));
+        events.add(new StatusIs(id(), id(), p, seq, fate, value, cause, null));
       }
     }
     if (changed(p + "min", "" + peer.min())) {
-      events.add(Result.number(id(), id(), p, "min", peer.min(), cause));
+      events.add(new MinIs(id(), id(), p, peer.min(), cause, null));
     }
     if (changed(p + "max", "" + peer.max())) {
-      events.add(Result.number(id(), id(), p, "max", peer.max(), cause));
+      events.add(new MaxIs(id(), id(), p, peer.max(), cause, null));
     }
   }
 

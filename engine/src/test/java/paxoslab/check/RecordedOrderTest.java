@@ -28,15 +28,13 @@ class RecordedOrderTest {
 
   private void call(int client, String op, String value) {
     Value text = value == null ? null : new Value.Text(value);
-    events.add(
-        new TraceEvent.Call(
-            events.size(), ONE_TIME, client, op, 0, text, "greeting", TraceEvent.NONE));
+    events.add(new TraceEvent.Invoke(events.size(), ONE_TIME, client, op, 0, "greeting", text));
   }
 
   private void done(int client, String op, String read) {
     Value text = read == null ? null : new Value.Text(read);
     events.add(
-        TraceEvent.Result.ofStore(events.size(), ONE_TIME, client, op, 0, text, TraceEvent.NONE));
+        new TraceEvent.Return(events.size(), ONE_TIME, client, op, 0, text, TraceEvent.NONE));
   }
 
   private static Header header(Map<String, String> params) {

@@ -61,39 +61,38 @@ public final class TraceBuilder {
   }
 
   public TraceBuilder start(int peer, String value) {
-    return add(new TraceEvent.Call(next(), now(), peer, "start", seq, text(value)));
+    return add(new TraceEvent.Start(next(), now(), peer, seq, text(value)));
   }
 
   public TraceBuilder done(int peer, int seq) {
-    return add(new TraceEvent.Call(next(), now(), peer, "done", seq, null));
+    return add(new TraceEvent.Done(next(), now(), peer, seq));
   }
 
   public TraceBuilder chosen(int peer, String value) {
     return add(
-        TraceEvent.Result.status(next(), now(), peer, seq, Fate.CHOSEN, text(value), cause)
-            .answeredAt("PaxosPeer.java:60"));
+        new TraceEvent.StatusIs(
+            next(), now(), peer, seq, Fate.CHOSEN, text(value), cause, "PaxosPeer.java:60"));
   }
 
   public TraceBuilder pending(int peer) {
     return add(
-        TraceEvent.Result.status(next(), now(), peer, seq, Fate.PENDING, null, TraceEvent.NONE));
+        new TraceEvent.StatusIs(
+            next(), now(), peer, seq, Fate.PENDING, null, TraceEvent.NONE, null));
   }
 
   public TraceBuilder forgotten(int peer) {
     return add(
-        TraceEvent.Result.status(next(), now(), peer, seq, Fate.FORGOTTEN, null, TraceEvent.NONE));
+        new TraceEvent.StatusIs(
+            next(), now(), peer, seq, Fate.FORGOTTEN, null, TraceEvent.NONE, null));
   }
 
   public TraceBuilder min(int peer, int number) {
-    return add(
-        TraceEvent.Result.number(next(), now(), peer, "min", number, cause)
-            .answeredAt("PaxosPeer.java:65"));
+    return add(new TraceEvent.MinIs(next(), now(), peer, number, cause, "PaxosPeer.java:65"));
   }
 
   public TraceBuilder max(int peer, int number) {
     return add(
-        TraceEvent.Result.number(next(), now(), peer, "max", number, TraceEvent.NONE)
-            .answeredAt("PaxosPeer.java:70"));
+        new TraceEvent.MaxIs(next(), now(), peer, number, TraceEvent.NONE, "PaxosPeer.java:70"));
   }
 
   /** A timer of this peer ends: a stimulus that says nothing. */

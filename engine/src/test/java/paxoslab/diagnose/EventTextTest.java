@@ -147,18 +147,18 @@ class EventTextTest {
   @Test
   void operationOfALabIsToldWithAllItsArguments() {
     Value others = new Value.Sequence(List.of(new Value.Text("a"), new Value.Scalar(5)));
-    assertThat(alone(new TraceEvent.Call(0, 0, 1, "swap", 0, others, "k", -1)))
+    assertThat(alone(new TraceEvent.Invoke(0, 0, 1, "swap", 0, "k", others)))
         .isEqualTo("the application calls swap(k, \"a\", 5) at p1");
-    assertThat(alone(new TraceEvent.Call(0, 0, 1, "write", 0, null, "a0", -1)))
+    assertThat(alone(new TraceEvent.Invoke(0, 0, 1, "write", 0, "a0", null)))
         .contains("write(\"a0\")");
-    assertThat(alone(new TraceEvent.Call(0, 0, 1, "get", 0, null, "k", -1))).contains("get(k)");
+    assertThat(alone(new TraceEvent.Invoke(0, 0, 1, "get", 0, "k", null))).contains("get(k)");
   }
 
   @Test
   void nameOfSeveralWordsHasOnePairOfQuotationMarksAsOtherTextsHave() {
     Value.Text seat = new Value.Text("seat 2");
     Value.Text room = new Value.Text("room 1");
-    assertThat(alone(new TraceEvent.Call(0, 0, 1, "book", 0, room, seat.text(), -1)))
+    assertThat(alone(new TraceEvent.Invoke(0, 0, 1, "book", 0, seat.text(), room)))
         .isEqualTo("the application calls book(\"seat 2\", \"room 1\") at p1");
     RecordLabels.register("EventTextTestBook", "{seat} and {room}?");
     List<Value.Field> parts = List.of(new Value.Field("seat", seat), new Value.Field("room", room));
@@ -198,10 +198,9 @@ class EventTextTest {
 
   @Test
   void everyOtherKindHasWords() {
-    assertThat(alone(new TraceEvent.Call(0, 0, 1, "done", 4, null)))
+    assertThat(alone(new TraceEvent.Done(0, 0, 1, 4)))
         .isEqualTo("the application calls done(4) at p1");
-    assertThat(alone(TraceEvent.Result.number(0, 0, 1, "min", 5, -1)))
-        .isEqualTo("p1 returns min() = 5");
+    assertThat(alone(new TraceEvent.MinIs(0, 0, 1, 5, -1, null))).isEqualTo("p1 returns min() = 5");
     assertThat(alone(new TraceEvent.Timer(0, 0, 1, -1))).isEqualTo("a timer fires on p1");
     assertThat(alone(new TraceEvent.Partition(0, 0, "0 | 1 2")))
         .isEqualTo("the network is partitioned: p0 | p1 p2");
@@ -214,8 +213,8 @@ class EventTextTest {
     assertThat(alone(new TraceEvent.Kill(0, 0, 1))).isEqualTo("p1 crashes");
     assertThat(alone(new TraceEvent.Log(0, 0, 1, "hello\nthere", null, null, -1, null)))
         .isEqualTo("p1 logs: hello there");
-    assertThat(alone(new TraceEvent.Note(0, 0, "and now"))).isEqualTo("and now");
-    assertThat(alone(new TraceEvent.Note(0, 0, 1, "resumes", true))).isEqualTo("p1 resumes");
+    assertThat(alone(new TraceEvent.Caption(0, 0, "and now"))).isEqualTo("and now");
+    assertThat(alone(new TraceEvent.Resume(0, 0, 1))).isEqualTo("p1 resumes");
   }
 
   @Test

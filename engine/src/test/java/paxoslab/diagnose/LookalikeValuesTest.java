@@ -35,7 +35,7 @@ class LookalikeValuesTest {
   void rowsAreEqualOnlyIfTheirValuesAre(List<Object> proposals) {
     List<TraceEvent> events = new ArrayList<>();
     for (Object proposal : Stream.of(proposals, proposals).flatMap(List::stream).toList()) {
-      events.add(new TraceEvent.Call(events.size(), 0, 0, "start", 0, Encoder.encode(proposal)));
+      events.add(new TraceEvent.Start(events.size(), 0, 0, 0, Encoder.encode(proposal)));
     }
     Header header =
         new Header(

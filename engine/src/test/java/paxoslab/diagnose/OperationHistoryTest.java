@@ -44,8 +44,8 @@ class OperationHistoryTest {
 
   /** The report on a put, which the client completes after the sends so far. */
   private List<String> report() {
-    int result = add(TraceEvent.Result.ofStore(events.size(), 0, CLIENT, "put", 0, null, NONE));
-    int next = add(new TraceEvent.Call(events.size(), 0, CLIENT, "get", 1, null, "later", NONE));
+    int result = add(new TraceEvent.Return(events.size(), 0, CLIENT, "put", 0, null, NONE));
+    int next = add(new TraceEvent.Invoke(events.size(), 0, CLIENT, "get", 1, "later", null));
     Finding wrong =
         Finding.of(LabRules.LINEARIZABLE, "Wrong.").at(next, CLIENT).shownBy(List.of(result), null);
     return Explanation.of(
@@ -57,7 +57,7 @@ class OperationHistoryTest {
 
   @Test
   void equalRetriesShareARowAndAChangedRequestShowsItsFields() {
-    add(new TraceEvent.Call(0, 0, CLIENT, "put", 0, null, "k", NONE));
+    add(new TraceEvent.Invoke(0, 0, CLIENT, "put", 0, "k", null));
     for (int round = 0; round < 7; round++) {
       send(0, PUT, KvResult.RETRY);
       send(1, PUT, KvResult.RETRY);
@@ -76,7 +76,7 @@ class OperationHistoryTest {
 
   @Test
   void aLongHistoryKeepsItsEnds() {
-    add(new TraceEvent.Call(0, 0, CLIENT, "put", 0, null, "k", NONE));
+    add(new TraceEvent.Invoke(0, 0, CLIENT, "put", 0, "k", null));
     for (int opId = 100; opId < 200; opId++) {
       send(0, new PutArgs("k", "v", "c", opId), KvResult.RETRY);
     }

@@ -271,8 +271,8 @@ class ReportRowsTest {
   void everyResultAmongTheKeyEventsHasItsCall() {
     List<TraceEvent> events = new ArrayList<>();
     for (int op = 0; op < 8; op++) {
-      events.add(new TraceEvent.Call(2 * op, op, 1, "add", op, null));
-      events.add(new TraceEvent.Result(2 * op + 1, op, 1, "add", op, null, null, 0, 2 * op, null));
+      events.add(new TraceEvent.Invoke(2 * op, op, 1, "add", op, "", null));
+      events.add(new TraceEvent.Return(2 * op + 1, op, 1, "add", op, null, 2 * op));
     }
     List<Integer> all = events.stream().map(TraceEvent::id).toList();
     Finding finding =

@@ -61,10 +61,10 @@ class ViolationHeadlineTest {
     int none = TraceEvent.NONE;
     List<TraceEvent> events =
         List.of(
-            new TraceEvent.Call(0, 0, 1, "put", 0, TraceBuilder.text("new"), "a", none),
-            TraceEvent.Result.ofStore(1, 0, 1, "put", 0, null, none),
-            new TraceEvent.Call(2, 0, 0, "get", 0, null, "a", none),
-            TraceEvent.Result.ofStore(3, 0, 0, "get", 0, TraceBuilder.text(""), none));
+            new TraceEvent.Invoke(0, 0, 1, "put", 0, "a", TraceBuilder.text("new")),
+            new TraceEvent.Return(1, 0, 1, "put", 0, null, none),
+            new TraceEvent.Invoke(2, 0, 0, "get", 0, "a", null),
+            new TraceEvent.Return(3, 0, 0, "get", 0, TraceBuilder.text(""), none));
     Finding wrong =
         new Finding("linearizable", Severity.HARD, 3, 0, "Wrong.", List.of(0, 1, 2, 3), null);
 

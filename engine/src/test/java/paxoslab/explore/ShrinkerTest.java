@@ -46,7 +46,8 @@ class ShrinkerTest {
       }
       choices.forEach((key, value) -> made.add(new Choice(key, value)));
       List<TraceEvent> events = new ArrayList<>();
-      happens.forEach(text -> events.add(new TraceEvent.Note(events.size(), events.size(), text)));
+      happens.forEach(
+          text -> events.add(new TraceEvent.Caption(events.size(), events.size(), text)));
       String rule = breaks.apply(happens);
       List<Finding> findings = rule.isEmpty() ? List.of() : List.of(finding(rule));
       List<Choice> once = made.stream().distinct().toList();
@@ -110,7 +111,7 @@ class ShrinkerTest {
           if (redrawn ? cycle == 4 : choices.containsKey(drop)) {
             made.add(new Choice(drop, 1));
           }
-          events.add(new TraceEvent.Note(events.size(), events.size(), part));
+          events.add(new TraceEvent.Caption(events.size(), events.size(), part));
         }
       }
       Choice lastLost = new Choice("drop/" + (events.size() - 1), 1);
@@ -161,7 +162,7 @@ class ShrinkerTest {
           long until = choices.getOrDefault(silent, Long.MAX_VALUE);
           List<TraceEvent> events = new ArrayList<>();
           for (long time = 0; time <= 1_000 && time < until; time += 100) {
-            events.add(new TraceEvent.Note(events.size(), time, "sends"));
+            events.add(new TraceEvent.Caption(events.size(), time, "sends"));
           }
           boolean fails = until > 700 && events.size() <= most;
           return run(choices, events, fails ? List.of(finding("promise-kept")) : List.of());
@@ -223,7 +224,7 @@ class ShrinkerTest {
 
   private static long priceOfProposing(String text) {
     Value value = new Value.Text(text);
-    TraceEvent call = new TraceEvent.Call(0, 0, 0, "start", 0, value, null, TraceEvent.NONE, null);
+    TraceEvent call = new TraceEvent.Start(0, 0, 0, 0, value, TraceEvent.NONE, null);
     return Shrinker.replayCost(run(Map.of(), List.of(call), List.of()).trace());
   }
 
@@ -273,7 +274,7 @@ class ShrinkerTest {
   void resultIsIncompleteIfTheBudgetRunsOut() {
     List<TraceEvent> many = new ArrayList<>();
     for (int i = 0; i < 400_000; i++) {
-      many.add(new TraceEvent.Note(i, i, "x"));
+      many.add(new TraceEvent.Caption(i, i, "x"));
     }
     List<Choice> made = new ArrayList<>();
     for (int i = 0; i < 20; i++) {

@@ -23,8 +23,7 @@ class CandidateCausesTest {
 
   private final List<TraceEvent> events = new ArrayList<>();
   private final CandidateCauses causes = new CandidateCauses(new RunIndex(events));
-  private final TraceEvent call =
-      add(new TraceEvent.Call(0, 0, CLIENT, "get", 0, null, "key", NONE));
+  private final TraceEvent call = add(new TraceEvent.Invoke(0, 0, CLIENT, "get", 0, "key", null));
 
   private TraceEvent add(TraceEvent event) {
     events.add(event);
@@ -58,7 +57,7 @@ class CandidateCausesTest {
 
   private Finding wrongResult() {
     return violation(
-        "wrong", add(TraceEvent.Result.ofStore(events.size(), 0, CLIENT, "get", 0, null, NONE)));
+        "wrong", add(new TraceEvent.Return(events.size(), 0, CLIENT, "get", 0, null, NONE)));
   }
 
   private Finding stall() {

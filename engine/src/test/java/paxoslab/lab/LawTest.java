@@ -95,7 +95,7 @@ class LawTest {
     int note = run.heal().last();
     Trace plain = run.prepare(0, 1, 5).trace();
     List<TraceEvent> events = new ArrayList<>(plain.events());
-    events.set(note, new TraceEvent.Note(note, events.get(note).t(), 1, "has a fault", timing));
+    events.set(note, new TraceEvent.NodeNote(note, events.get(note).t(), 1, "has a fault", timing));
     Path file = folder.resolve("run.jsonl");
     TraceWriter.write(file, new Trace(plain.header(), List.of(), events, List.of()));
     Law deadline =

@@ -81,7 +81,8 @@ class MisappliedOperationTest {
     for (int seq = 0; seq < clients.size(); seq++) {
       heard.add(new RecordedStimulus(0, 0, new Stimulus.TimerFired(seq), events.size()));
       Value chosen = operation(clients.get(seq));
-      events.add(TraceEvent.Result.status(events.size(), 0, 0, seq, Fate.CHOSEN, chosen, NONE));
+      events.add(
+          new TraceEvent.StatusIs(events.size(), 0, 0, seq, Fate.CHOSEN, chosen, NONE, null));
     }
     int id = events.size();
     String value = held.get(held.size() - 1);
@@ -89,9 +90,7 @@ class MisappliedOperationTest {
     events.add(new TraceEvent.Deliver(id, 0, asked, 3, 0, asked));
     events.add(new TraceEvent.Reply(id + 1, 0, asked, 0, 3, reply, id, null));
     events.add(new TraceEvent.DeliverReply(id + 2, 0, asked, 0, 3, id + 1));
-    events.add(
-        new TraceEvent.Result(
-            id + 3, 0, 3, "get", 0, null, new Value.Text(value), 0, id + 2, null));
+    events.add(new TraceEvent.Return(id + 3, 0, 3, "get", 0, new Value.Text(value), id + 2));
     Trace trace = new Trace(TraceBuilder.peers(4).trace().header(), List.of(), events, List.of());
     return new FailedRun(
         () -> new Server(heard, held), trace, wrong.at(id + 3, 3), any -> Optional.empty());
@@ -99,7 +98,7 @@ class MisappliedOperationTest {
 
   private int call(int client, String op, String text, Request<?> request) {
     int id = events.size();
-    events.add(new TraceEvent.Call(id, 0, client, op, 0, new Value.Text(text), "k", NONE));
+    events.add(new TraceEvent.Invoke(id, 0, client, op, 0, "k", new Value.Text(text)));
     events.add(new TraceEvent.Send(id + 1, 0, id + 1, client, 0, request, id, null));
     return id + 1;
   }

@@ -75,7 +75,7 @@ final class Runs {
     Header header =
         new Header(lesson.id(), lesson.title(), seed, Map.of(), nodes, "skeleton", "abc", 500_000);
     List<TraceEvent> told =
-        List.of(new TraceEvent.Note(0, 0, "it begins"), new TraceEvent.Note(1, 5, "it ends"));
+        List.of(new TraceEvent.Caption(0, 0, "it begins"), new TraceEvent.Caption(1, 5, "it ends"));
     return new SeedRun(new Trace(header, List.of(), told, List.of(findings)), events, 0);
   }
 

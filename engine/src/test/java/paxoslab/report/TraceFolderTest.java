@@ -54,7 +54,7 @@ class TraceFolderTest {
     Trace small = Runs.run(test, 1, 100, finding("agreement", "x", null).at(99, 0)).trace();
     List<TraceEvent> events =
         IntStream.range(0, 100)
-            .<TraceEvent>mapToObj(id -> new TraceEvent.Note(id, id, "x".repeat(1_000)))
+            .<TraceEvent>mapToObj(id -> new TraceEvent.Caption(id, id, "x".repeat(1_000)))
             .toList();
     Trace trace = new Trace(small.header(), List.of(), events, small.findings());
     return new LessonResult(test, List.of(new SeedRun(trace, 100, 0)));

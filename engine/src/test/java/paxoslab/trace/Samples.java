@@ -113,8 +113,8 @@ final class Samples {
   /** Every kind of event; ids from 0 without gaps, so a place in the list is an id. */
   static List<TraceEvent> events() {
     List<TraceEvent> all = new ArrayList<>();
-    all.add(new TraceEvent.Call(0, 0, 0, "start", 1, X));
-    all.add(new TraceEvent.Call(1, 0, 0, "done", 0, null));
+    all.add(new TraceEvent.Start(0, 0, 0, 1, X));
+    all.add(new TraceEvent.Done(1, 0, 0, 0));
     requests().forEach(r -> all.add(new TraceEvent.Send(all.size(), 5, 7, 0, 1, r, 0, AT)));
     all.add(new TraceEvent.Send(all.size(), 5, 8, 0, 1, new PrepareArgs(1, 2), -1, null));
     all.add(new TraceEvent.Deliver(all.size(), 6, 7, 0, 1, 2));
@@ -124,16 +124,16 @@ final class Samples {
       all.add(new TraceEvent.Drop(all.size(), 9, 2, why));
     }
     all.add(new TraceEvent.Duplicate(all.size(), 9, 2));
-    all.add(TraceEvent.Result.status(all.size(), 9, 2, 1, Fate.CHOSEN, X, 3).answeredAt(AT));
-    all.add(TraceEvent.Result.status(all.size(), 9, 2, 1, Fate.PENDING, null, -1));
-    all.add(TraceEvent.Result.status(all.size(), 9, 2, 1, Fate.FORGOTTEN, null, 3));
-    all.add(TraceEvent.Result.number(all.size(), 9, 2, "max", -1, 3).answeredAt(AT));
-    all.add(TraceEvent.Result.number(all.size(), 9, 2, "min", 4, -1));
-    all.add(new TraceEvent.Call(all.size(), 9, 2, "append", 0, X, "k", -1));
-    all.add(new TraceEvent.Call(all.size(), 9, 2, "get", 1, null, "", -1));
-    all.add(new TraceEvent.Call(all.size(), 9, 1, "start", 0, X, null, 3, AT));
-    all.add(TraceEvent.Result.ofStore(all.size(), 9, 2, "append", 0, null, 3));
-    all.add(TraceEvent.Result.ofStore(all.size(), 9, 2, "get", 1, new Value.Text(""), -1));
+    all.add(new TraceEvent.StatusIs(all.size(), 9, 2, 1, Fate.CHOSEN, X, 3, AT));
+    all.add(new TraceEvent.StatusIs(all.size(), 9, 2, 1, Fate.PENDING, null, -1, null));
+    all.add(new TraceEvent.StatusIs(all.size(), 9, 2, 1, Fate.FORGOTTEN, null, 3, null));
+    all.add(new TraceEvent.MaxIs(all.size(), 9, 2, -1, 3, AT));
+    all.add(new TraceEvent.MinIs(all.size(), 9, 2, 4, -1, null));
+    all.add(new TraceEvent.Invoke(all.size(), 9, 2, "append", 0, "k", X));
+    all.add(new TraceEvent.Invoke(all.size(), 9, 2, "get", 1, "", null));
+    all.add(new TraceEvent.Start(all.size(), 9, 1, 0, X, 3, AT));
+    all.add(new TraceEvent.Return(all.size(), 9, 2, "append", 0, null, 3));
+    all.add(new TraceEvent.Return(all.size(), 9, 2, "get", 1, new Value.Text(""), -1));
     all.add(new TraceEvent.Timeout(all.size(), 10, 7, 0, 2));
     all.add(new TraceEvent.Timer(all.size(), 10, 0, 3));
     all.add(new TraceEvent.Timer(all.size(), 10, 0, -1));
@@ -151,8 +151,23 @@ final class Samples {
     }
     all.add(new TraceEvent.Log(all.size(), 11, 1, "a\nb\tc\r\"\\", null, null, 3, AT));
     all.add(new TraceEvent.Log(all.size(), 11, 1, "", null, null, -1, null));
-    all.add(new TraceEvent.Note(all.size(), Long.MAX_VALUE, "é € 😀 \u2028 \u0000 \u0085 \ud83d"));
+    all.add(
+        new TraceEvent.Caption(all.size(), Long.MAX_VALUE, "é € 😀 \u2028 \u0000 \u0085 \ud83d"));
     return all;
+  }
+
+  /** The notes that a file tells apart only by their texts. */
+  static List<TraceEvent> notes() {
+    return List.of(
+        new TraceEvent.Scripted(0, 9, List.of("p1", "p2")),
+        new TraceEvent.Clog(1, 9, 0, 2, /* clogged= */ true),
+        new TraceEvent.Clog(2, 9, 0, 2, /* clogged= */ false),
+        new TraceEvent.Pause(3, 9, 1, VirtualTime.rounded(1_549_999)),
+        new TraceEvent.Pause(4, 9, 2, null),
+        new TraceEvent.Resume(5, 9, 1),
+        new TraceEvent.SlowSync(6, 9, 1, VirtualTime.rounded(40_500)),
+        new TraceEvent.SlowSync(7, 9, 1, VirtualTime.rounded(999_600)),
+        new TraceEvent.NodeNote(8, 9, 1, "has no timer to fire", /* timing= */ false));
   }
 
   static List<Request<?>> requests() {

@@ -79,7 +79,7 @@ class SavedTextTest {
   @Test
   void correctlyEncodedReplacementCharacterIsAccepted() throws IOException {
     List<TraceEvent> events = new ArrayList<>();
-    events.add(new TraceEvent.Note(0, 0, "\ufffd"));
+    events.add(new TraceEvent.Caption(0, 0, "\ufffd"));
 
     assertThat(read(Samples.bytes(Samples.trace(events))).trace().events()).isEqualTo(events);
   }

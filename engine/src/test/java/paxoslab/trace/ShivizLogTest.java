@@ -24,13 +24,13 @@ class ShivizLogTest {
   void clocksFollowTheMessages() throws IOException {
     List<TraceEvent> events =
         List.of(
-            new TraceEvent.Call(0, 0, 0, "start", 1, Samples.X),
+            new TraceEvent.Start(0, 0, 0, 1, Samples.X),
             new TraceEvent.Kill(1, 0, 2),
             new TraceEvent.Send(2, 0, 7, 0, 1, new PrepareArgs(1, 5), 0, null),
             new TraceEvent.Deliver(3, 9, 7, 0, 1, 2),
             new TraceEvent.Reply(4, 9, 7, 1, 0, new PrepareReply(true, 5, -1, null), 3, null),
             new TraceEvent.Drop(5, 9, 4, TraceEvent.Why.LOSS),
-            new TraceEvent.Note(6, 10, "over\nnow"));
+            new TraceEvent.Caption(6, 10, "over\nnow"));
 
     assertThat(write(Samples.trace(events)).lines())
         .containsExactly(
@@ -59,7 +59,7 @@ class ShivizLogTest {
     LabReply sum = new LabReply(new Value.Struct("AddReply", List.of(field(five))));
     List<TraceEvent> events =
         List.of(
-            new TraceEvent.Call(0, 0, 0, "add", 0, five, "", TraceEvent.NONE),
+            new TraceEvent.Invoke(0, 0, 0, "add", 0, "", five),
             new TraceEvent.Send(1, 0, 7, 0, 1, add, 0, null),
             new TraceEvent.Reply(2, 9, 7, 1, 0, sum, 1, null));
 

@@ -42,12 +42,12 @@ class SizeLimitTest {
     return switch (kind) {
       case "disk" -> write(id, text);
       case "send" -> new TraceEvent.Send(id, id, id, 0, 1, new AcceptArgs(0, 1, text), -1, null);
-      case "call" -> new TraceEvent.Call(id, id, 0, "start", id, text);
+      case "call" -> new TraceEvent.Start(id, id, 0, id, text);
       case "log" -> new TraceEvent.Log(id, id, 0, noise(id), null, null, -1, null);
       case "name" ->
           new TraceEvent.Disk(id, id, 0, TraceEvent.DiskOp.DELETE, noise(id), null, -1, null);
-      case "escaped" -> new TraceEvent.Note(id, id, "\0".repeat(300) + noise(id));
-      default -> new TraceEvent.Note(id, id, "€".repeat(1_000) + noise(id));
+      case "escaped" -> new TraceEvent.Caption(id, id, "\0".repeat(300) + noise(id));
+      default -> new TraceEvent.Caption(id, id, "€".repeat(1_000) + noise(id));
     };
   }
 
@@ -142,7 +142,7 @@ class SizeLimitTest {
 
   @Test
   void compressedFileDoesNotExpandWithoutBound() throws IOException {
-    Trace run = run(id -> new TraceEvent.Note(id, id, "x".repeat(LIMIT)));
+    Trace run = run(id -> new TraceEvent.Caption(id, id, "x".repeat(LIMIT)));
 
     assertThat(stored("t.jsonl.gz", run, LIMIT).trace().header().omitted().events()).isPositive();
   }
@@ -151,7 +151,7 @@ class SizeLimitTest {
   void eventThatIsTooLongForAReaderIsOmitted() throws IOException {
     Value wide = new Value.Text("x".repeat(1 << 20));
     Value huge = new Value.Sequence(Collections.nCopies(JsonLines.MAX_LINE_BYTES >> 20, wide));
-    Trace run = run(id -> new TraceEvent.Call(id, id, 0, "start", id, id == 9 ? huge : Samples.X));
+    Trace run = run(id -> new TraceEvent.Start(id, id, 0, id, id == 9 ? huge : Samples.X));
 
     assertThat(stored("t.jsonl", run, TraceWriter.MOST_BYTES).trace().events()).hasSize(9);
   }

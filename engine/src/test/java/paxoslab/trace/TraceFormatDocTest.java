@@ -137,7 +137,7 @@ class TraceFormatDocTest {
     // These are not among the samples, whose hash must stay the same.
     Stream<String> withOptionalFields =
         Stream.of(
-                new TraceEvent.Note(0, 0, 1, "has a fault", false),
+                new TraceEvent.NodeNote(0, 0, 1, "has a fault", false),
                 new TraceEvent.Log(0, 0, 1, "a claim", "leader", Samples.X, -1, null))
             .map(event -> String.valueOf(LineEncoder.full().event(event)));
     Stream.concat(Samples.text(Samples.everything()).lines().skip(1), withOptionalFields)

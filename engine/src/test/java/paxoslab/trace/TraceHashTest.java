@@ -15,7 +15,7 @@ import paxoslab.trace.TraceDiff.Difference;
 import paxoslab.trace.TraceDiff.Part;
 
 class TraceHashTest {
-  private static final TraceEvent CALL = new TraceEvent.Call(0, 0, 0, "start", 1, Samples.X);
+  private static final TraceEvent CALL = new TraceEvent.Start(0, 0, 0, 1, Samples.X);
 
   @Test
   void aHashIsTheSameOnEveryMachine() {
@@ -40,7 +40,7 @@ class TraceHashTest {
     List<TraceEvent> logged =
         List.of(
             new TraceEvent.Log(0, 0, 0, "hello", null, null, -1, null),
-            new TraceEvent.Call(1, 0, 0, "start", 1, Samples.X),
+            new TraceEvent.Start(1, 0, 0, 1, Samples.X),
             new TraceEvent.Log(2, 0, 0, "hello", null, null, 1, null),
             new TraceEvent.Log(3, 0, 0, "hello", null, null, 1, null),
             new TraceEvent.Send(4, 0, 7, 0, 1, new PrepareArgs(1, 5), 1, null),
@@ -159,15 +159,15 @@ class TraceHashTest {
         new TraceEvent.Duplicate(1, 0, 0),
         new TraceEvent.Timeout(1, 0, 7, 0, 0),
         new TraceEvent.Timer(1, 0, 0, 0),
-        TraceEvent.Result.number(1, 0, 0, "min", 0, 0),
-        TraceEvent.Result.number(1, 0, 0, "max", 0, 0),
-        TraceEvent.Result.status(1, 0, 0, 1, Fate.PENDING, null, 0),
-        TraceEvent.Result.status(1, 0, 0, 1, Fate.FORGOTTEN, null, 0),
+        new TraceEvent.MinIs(1, 0, 0, 0, 0, null),
+        new TraceEvent.MaxIs(1, 0, 0, 0, 0, null),
+        new TraceEvent.StatusIs(1, 0, 0, 1, Fate.PENDING, null, 0, null),
+        new TraceEvent.StatusIs(1, 0, 0, 1, Fate.FORGOTTEN, null, 0, null),
         new TraceEvent.Partition(1, 0, "0 | 1"),
         new TraceEvent.Heal(1, 0),
         new TraceEvent.Deaf(1, 0, 0, true),
         new TraceEvent.Deaf(1, 0, 0, false),
         new TraceEvent.Kill(1, 0, 0),
-        new TraceEvent.Note(1, 0, "a"));
+        new TraceEvent.Caption(1, 0, "a"));
   }
 }

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,7 +39,7 @@ class TraceRoundTripTest {
   void everyKindOfValueSurvivesWritingAndReading() throws IOException {
     List<TraceEvent> events = new ArrayList<>();
     for (Value value : Samples.values()) {
-      events.add(new TraceEvent.Call(events.size(), 0, 0, "start", 0, value));
+      events.add(new TraceEvent.Start(events.size(), 0, 0, 0, value));
     }
     Trace trace = Samples.trace(events);
     TraceWriter.write(dir.resolve("a.jsonl"), trace);
@@ -51,11 +52,22 @@ class TraceRoundTripTest {
   }
 
   @Test
+  void everyKindOfNoteSurvivesWritingAndReading() throws IOException {
+    TraceWriter.write(dir.resolve("a.jsonl"), Samples.trace(Samples.notes()));
+
+    assertThat(TraceReader.read(dir.resolve("a.jsonl")).trace().events())
+        .isEqualTo(Samples.notes());
+  }
+
+  @Test
   void samplesHoldEveryKindOfEvent() {
     Set<Class<?>> seen =
-        Samples.events().stream().map(Object::getClass).collect(Collectors.toSet());
+        Stream.concat(Samples.events().stream(), Samples.notes().stream())
+            .map(Object::getClass)
+            .collect(Collectors.toSet());
 
-    assertThat(seen).containsExactlyInAnyOrder(TraceEvent.class.getPermittedSubclasses());
+    assertThat(seen)
+        .containsExactlyInAnyOrder(recordsOf(TraceEvent.class).toArray(Class<?>[]::new));
   }
 
   @Test
@@ -80,7 +92,7 @@ class TraceRoundTripTest {
   @Test
   void typesAreWrittenWithoutTheirPackage() {
     Value op = new Value.Struct("paxoslab.student.PaxosPeer$Op", List.of());
-    List<TraceEvent> events = List.of(new TraceEvent.Call(0, 0, 0, "start", 0, op));
+    List<TraceEvent> events = List.of(new TraceEvent.Start(0, 0, 0, 0, op));
 
     assertThat(Samples.text(Samples.trace(events)))
         .contains("\"value\":{\"type\":\"PaxosPeer$Op\",\"fields\":{}}");
@@ -116,13 +128,18 @@ class TraceRoundTripTest {
 
     assertThat(trace.header().solution()).isNull();
     assertThat(trace.events())
-        .containsExactly(
-            new TraceEvent.Call(3, 0, 0, "start", 1, new Value.Constant("Color", "RED")));
+        .containsExactly(new TraceEvent.Start(3, 0, 0, 1, new Value.Constant("Color", "RED")));
   }
 
   private static String number(Object boxed) {
     StringBuilder out = new StringBuilder();
     ValueEncoder.append(out, new Value.Scalar(boxed));
     return out.substring(out.lastIndexOf(":") + 1, out.length() - 1);
+  }
+
+  private static Stream<Class<?>> recordsOf(Class<?> type) {
+    return type.isSealed()
+        ? Stream.of(type.getPermittedSubclasses()).flatMap(TraceRoundTripTest::recordsOf)
+        : Stream.of(type);
   }
 }

@@ -156,7 +156,7 @@ class TruncatedTraceTest {
   private static List<TraceEvent> manyNotes() {
     List<TraceEvent> notes = new ArrayList<>();
     for (int i = 0; i < 50_000; i++) {
-      notes.add(new TraceEvent.Note(i, i, "note " + i * 7919 % 10007));
+      notes.add(new TraceEvent.Caption(i, i, "note " + i * 7919 % 10007));
     }
     return notes;
   }

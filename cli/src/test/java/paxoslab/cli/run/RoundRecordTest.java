@@ -119,7 +119,7 @@ class RoundRecordTest {
     Trace run = failed.told().orElseThrow();
     List<TraceEvent> events = new ArrayList<>(run.events());
     while (events.size() < 20_000) {
-      events.add(new TraceEvent.Note(events.size(), events.get(events.size() - 1).t(), "idle"));
+      events.add(new TraceEvent.Caption(events.size(), events.get(events.size() - 1).t(), "idle"));
     }
     SeedRun longRun =
         new SeedRun(

@@ -20,7 +20,9 @@ import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Disk;
+import paxoslab.trace.TraceEvent.Done;
 import paxoslab.trace.TraceEvent.Drop;
+import paxoslab.trace.TraceEvent.MinIs;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.trace.TraceEvent.Result;
@@ -43,7 +45,7 @@ import paxoslab.wire.Value;
 public final class BallotBook {
   /** What a fresh peer answers to min(). */
   private static final Result NOT_ASKED =
-      Result.number(TraceEvent.NONE, 0, TraceEvent.NONE, "min", 0, TraceEvent.NONE);
+      new MinIs(TraceEvent.NONE, 0, TraceEvent.NONE, 0, TraceEvent.NONE, null);
 
   private final Header header;
   private final int peers;
@@ -97,7 +99,7 @@ public final class BallotBook {
     min = new Result[nodes()];
     done = new Call[nodes()];
     Arrays.fill(min, NOT_ASKED);
-    Arrays.fill(done, new Call(TraceEvent.NONE, 0, TraceEvent.NONE, "done", -1, null));
+    Arrays.fill(done, new Done(TraceEvent.NONE, 0, TraceEvent.NONE, -1));
     voted = new Handling[nodes()];
     born = new int[nodes()];
     Arrays.fill(born, TraceEvent.NONE);

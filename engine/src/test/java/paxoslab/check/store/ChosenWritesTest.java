@@ -58,12 +58,12 @@ class ChosenWritesTest {
 
   private void choose(int seq, String... clients) {
     events.add(
-        TraceEvent.Result.status(events.size(), 0, 0, seq, Fate.CHOSEN, batch(clients), NONE));
+        new TraceEvent.StatusIs(events.size(), 0, 0, seq, Fate.CHOSEN, batch(clients), NONE, null));
   }
 
   private void call(int client, String op, String text, Request<?> request) {
     int id = events.size();
-    events.add(new TraceEvent.Call(id, 0, client, op, id, new Value.Text(text), "k", NONE));
+    events.add(new TraceEvent.Invoke(id, 0, client, op, id, "k", new Value.Text(text)));
     events.add(new TraceEvent.Send(id + 1, 0, id, client, 0, request, NONE, null));
   }
 

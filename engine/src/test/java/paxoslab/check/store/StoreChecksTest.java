@@ -200,10 +200,10 @@ class StoreChecksTest {
 
   private int chosen(int seq, int server, Value value) {
     int id = events.size();
-    events.add(new TraceEvent.Call(id, 10L * id, server, "start", seq, value));
+    events.add(new TraceEvent.Start(id, 10L * id, server, seq, value));
     events.add(
-        TraceEvent.Result.status(
-            id + 1, 10L * id, server, seq, Fate.CHOSEN, value, TraceEvent.NONE));
+        new TraceEvent.StatusIs(
+            id + 1, 10L * id, server, seq, Fate.CHOSEN, value, TraceEvent.NONE, null));
     return id + 1;
   }
 
@@ -224,8 +224,8 @@ class StoreChecksTest {
     for (int number = 0; number < 2; number++) {
       Value text = new Value.Text("a");
       int id = events.size();
-      events.add(new TraceEvent.Call(id, 0, C0, "append", number, text, "k", TraceEvent.NONE));
-      events.add(TraceEvent.Result.ofStore(id + 1, 0, C0, "append", number, null, TraceEvent.NONE));
+      events.add(new TraceEvent.Invoke(id, 0, C0, "append", number, "k", text));
+      events.add(new TraceEvent.Return(id + 1, 0, C0, "append", number, null, TraceEvent.NONE));
     }
     call(C1, "get", 0, "k", null);
     done(C1, "get", 0, "aa");
@@ -358,14 +358,14 @@ class StoreChecksTest {
   private int call(int client, String op, int number, String key, String value) {
     int id = events.size();
     Value text = value == null ? null : new Value.Text(value);
-    events.add(new TraceEvent.Call(id, 10L * id, client, op, number, text, key, TraceEvent.NONE));
+    events.add(new TraceEvent.Invoke(id, 10L * id, client, op, number, key, text));
     return id;
   }
 
   private int done(int client, String op, int number, String read) {
     int id = events.size();
     Value text = read == null ? null : new Value.Text(read);
-    events.add(TraceEvent.Result.ofStore(id, 10L * id, client, op, number, text, TraceEvent.NONE));
+    events.add(new TraceEvent.Return(id, 10L * id, client, op, number, text, TraceEvent.NONE));
     return id;
   }
 

@@ -23,7 +23,9 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.Invoke;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.wire.Value;
 
 /** Two servers (0 and 1) and two clients (2 and 3) that get wrong answers for different reasons. */
@@ -98,7 +100,7 @@ class WrongReadExplainerTest {
     append(C0, 1, "(a)", 0, 0);
     int asked = calls(C1, new GetArgs("k", "c1", 1), 1);
     done(1, 0);
-    add(TraceEvent.Result.number(id(), now, 1, "min", 1, NONE));
+    add(new TraceEvent.MinIs(id(), now, 1, 1, NONE, null));
     start(1, 0, op("get", "c1", 1, ""));
     start(1, 1, op("get", "c1", 1, ""));
     chosen(1, 1, op("get", "c1", 1, ""));
@@ -238,7 +240,7 @@ class WrongReadExplainerTest {
     append(C0, 1, "(a)", 0, 0);
     get(C0, 2, "(a)", 0, 1);
     events.remove(id() - 1);
-    add(TraceEvent.Result.ofStore(id(), now, C0, "get", 0, new Value.Text(""), NONE));
+    add(new TraceEvent.Return(id(), now, C0, "get", 0, new Value.Text(""), NONE));
 
     expect("done-ignored", "s0 replied \"(a)\" to c0's get(k) op 2.", null);
   }
@@ -330,7 +332,7 @@ class WrongReadExplainerTest {
     } else if (request instanceof PutArgs put) {
       text = new Value.Text(put.value());
     }
-    add(new Call(id(), now, client, name(request), id(), text, "k", NONE));
+    add(new Invoke(id(), now, client, name(request), id(), "k", text));
     int send = add(new TraceEvent.Send(id(), now, id(), client, server, request, NONE, null));
     after(1);
     return add(new TraceEvent.Deliver(id(), now, send, client, server, send));
@@ -346,7 +348,7 @@ class WrongReadExplainerTest {
     after(1);
     add(new TraceEvent.DeliverReply(id(), now, request.rpc(), server, client, reply));
     Value read = msg instanceof GetReply get ? new Value.Text(get.value()) : null;
-    add(TraceEvent.Result.ofStore(id(), now, client, name(msg), 0, read, NONE));
+    add(new TraceEvent.Return(id(), now, client, name(msg), 0, read, NONE));
   }
 
   /** Such as {@code get} for a GetArgs or a GetReply. */
@@ -355,16 +357,16 @@ class WrongReadExplainerTest {
   }
 
   private void start(int server, int seq, Value value) {
-    add(new Call(id(), now, server, "start", seq, value, null, NONE, "KvServer.java:7"));
+    add(new Start(id(), now, server, seq, value, NONE, "KvServer.java:7"));
   }
 
   private void chosen(int server, int seq, Value value) {
     after(1);
-    add(TraceEvent.Result.status(id(), now, server, seq, Fate.CHOSEN, value, NONE));
+    add(new TraceEvent.StatusIs(id(), now, server, seq, Fate.CHOSEN, value, NONE, null));
   }
 
   private void done(int server, int seq) {
-    add(new Call(id(), now, server, "done", seq, null, null, NONE, "Apply.java:9"));
+    add(new Done(id(), now, server, seq, NONE, "Apply.java:9"));
   }
 
   private void after(int millis) {

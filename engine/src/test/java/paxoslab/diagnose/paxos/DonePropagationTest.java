@@ -23,7 +23,7 @@ class DonePropagationTest {
   void handlerThatWaitsForItsDiskIsReportedAtALineBeforeTheWait() {
     List<TraceEvent> waits =
         List.of(
-            new TraceEvent.Call(0, 0, 0, "done", 0, null),
+            new TraceEvent.Done(0, 0, 0, 0),
             new TraceEvent.Send(1, 0, 0, 1, 0, new SeqArgs(1, 0), TraceEvent.NONE, null),
             new TraceEvent.Deliver(2, 1, 0, 1, 0, 1),
             new TraceEvent.Disk(3, 1, 0, TraceEvent.DiskOp.SYNC, null, null, 2, "Peer.java:7"),
@@ -40,7 +40,7 @@ class DonePropagationTest {
         List.of(
             new TraceEvent.Send(0, 0, 0, 1, 0, new SeqArgs(1, 0), TraceEvent.NONE, null),
             new TraceEvent.Deliver(1, 1, 0, 1, 0, 0),
-            new TraceEvent.Call(2, 5, 0, "done", 0, null));
+            new TraceEvent.Done(2, 5, 0, 0));
 
     assertThat(new DonePropagation(late, List.of("p0", "p1"), 9).diagnose(0, 0).evidence())
         .containsExactly(1, 2);
@@ -186,7 +186,7 @@ class DonePropagationTest {
   }
 
   private void min(int min) {
-    events.add(TraceEvent.Result.number(events.size(), 0, 0, "min", min, TraceEvent.NONE));
+    events.add(new TraceEvent.MinIs(events.size(), 0, 0, min, TraceEvent.NONE, null));
   }
 
   private Cause cause() {
@@ -194,7 +194,7 @@ class DonePropagationTest {
   }
 
   private void done(int peer, int seq) {
-    events.add(new TraceEvent.Call(events.size(), 0, peer, "done", seq, null));
+    events.add(new TraceEvent.Done(events.size(), 0, peer, seq));
   }
 
   private void deliverClientRequest(int server) {

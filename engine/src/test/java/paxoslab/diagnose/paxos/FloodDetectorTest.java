@@ -157,7 +157,7 @@ class FloodDetectorTest {
 
   private TraceEvent start(int seq, int turn, String at) {
     Value op = new Value.Text("op");
-    return new TraceEvent.Call(events.size(), 0, 0, "start", seq, op, null, turn, at);
+    return new TraceEvent.Start(events.size(), 0, 0, seq, op, turn, at);
   }
 
   private void send(int from, Request<?> request, int cause) {

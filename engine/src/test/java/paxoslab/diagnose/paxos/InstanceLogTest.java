@@ -459,11 +459,11 @@ class InstanceLogTest {
   }
 
   private void start(int peer) {
-    add(new TraceEvent.Call(id(), now, peer, "start", 0, V));
+    add(new TraceEvent.Start(id(), now, peer, 0, V));
   }
 
   private void chosen(int peer) {
-    add(TraceEvent.Result.status(id(), now, peer, 0, Fate.CHOSEN, V, NONE));
+    add(new TraceEvent.StatusIs(id(), now, peer, 0, Fate.CHOSEN, V, NONE, null));
   }
 
   private int ask(int from, int to, Request<?> request) {

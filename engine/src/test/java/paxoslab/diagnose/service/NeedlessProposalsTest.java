@@ -17,8 +17,8 @@ class NeedlessProposalsTest {
 
   @Test
   void instancesThatNobodyWaitsForAreCountedByServer() {
-    events.add(new TraceEvent.Call(0, 0, 2, "get", 0, null, "k", NONE));
-    events.add(TraceEvent.Result.ofStore(1, 0, 2, "get", 0, null, NONE));
+    events.add(new TraceEvent.Invoke(0, 0, 2, "get", 0, "k", null));
+    events.add(new TraceEvent.Return(1, 0, 2, "get", 0, null, NONE));
     start(0, 0);
     assertThat(NeedlessProposals.detect(events, HEADER)).as("one may be an accident").isEmpty();
 
@@ -43,7 +43,7 @@ class NeedlessProposalsTest {
 
   private void start(int server, int seq) {
     Value value = new Value.Scalar(seq);
-    events.add(new TraceEvent.Call(events.size(), 0, server, "start", seq, value));
+    events.add(new TraceEvent.Start(events.size(), 0, server, seq, value));
   }
 
   private String text() {

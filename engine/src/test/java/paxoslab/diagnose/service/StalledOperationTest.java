@@ -203,7 +203,7 @@ class StalledOperationTest {
 
   @Test
   void aGapIsAHoleOnlyIfEverythingBelowItIsDone() {
-    add(new TraceEvent.Call(id(), now, 0, "done", 5, null, null, NONE, "KvServer.java:59"));
+    add(new TraceEvent.Done(id(), now, 0, 5, NONE, "KvServer.java:59"));
     chosen(0, 6, "a");
     chosen(1, 7, "b");
     chosen(0, 8, "c");
@@ -216,11 +216,11 @@ class StalledOperationTest {
 
   @Test
   void firstUndecidedInstanceFollowsThoseThatAreDoneOrKnownAtThatServer() {
-    add(new TraceEvent.Call(id(), now, 0, "done", 5, null, null, NONE, "KvServer.java:59"));
+    add(new TraceEvent.Done(id(), now, 0, 5, NONE, "KvServer.java:59"));
     chosen(0, 6, "a");
     chosen(1, 7, "b");
     chosen(0, 8, "c");
-    add(new TraceEvent.Call(id(), now, 0, "done", 6, null, null, NONE, "KvServer.java:59"));
+    add(new TraceEvent.Done(id(), now, 0, 6, NONE, "KvServer.java:59"));
 
     TraceIndex run = new TraceIndex(new Trace(HEADER, List.of(), events, List.of()));
     UndecidedInstance hole = UndecidedInstance.awaitedBy(0, run, 5_000_000).orElseThrow();
@@ -292,7 +292,7 @@ class StalledOperationTest {
   }
 
   private void calls() {
-    add(new TraceEvent.Call(id(), now, C0, "append", 0, new Value.Text("a"), "k", NONE));
+    add(new TraceEvent.Invoke(id(), now, C0, "append", 0, "k", new Value.Text("a")));
   }
 
   private void asks(int server) {
@@ -306,11 +306,11 @@ class StalledOperationTest {
   }
 
   private int start(int server, int seq, String value) {
-    return add(new TraceEvent.Call(id(), now, server, "start", seq, new Value.Text(value)));
+    return add(new TraceEvent.Start(id(), now, server, seq, new Value.Text(value)));
   }
 
   private void chosen(int server, int seq, String value) {
     Value chosen = new Value.Text(value);
-    add(TraceEvent.Result.status(id(), now, server, seq, Fate.CHOSEN, chosen, NONE));
+    add(new TraceEvent.StatusIs(id(), now, server, seq, Fate.CHOSEN, chosen, NONE, null));
   }
 }

@@ -28,12 +28,15 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Disk;
+import paxoslab.trace.TraceEvent.Done;
 import paxoslab.trace.TraceEvent.Log;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
 import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -200,9 +203,12 @@ record ExhibitRecorder(Path root) {
           new Disk(d.id(), d.t(), d.peer(), d.op(), d.name(), d.value(), d.cause(), null);
       case Log l ->
           new Log(l.id(), l.t(), l.peer(), l.text(), l.name(), l.value(), l.cause(), null);
-      case Result r -> r.answeredAt(null);
-      case Call c ->
-          new Call(c.id(), c.t(), c.peer(), c.op(), c.seq(), c.value(), c.key(), c.cause());
+      case Start s -> new Start(s.id(), s.t(), s.peer(), s.seq(), s.value(), s.cause(), null);
+      case Done d -> new Done(d.id(), d.t(), d.peer(), d.seq(), d.cause(), null);
+      case StatusIs s ->
+          new StatusIs(s.id(), s.t(), s.peer(), s.seq(), s.fate(), s.value(), s.cause(), null);
+      case MinIs m -> new MinIs(m.id(), m.t(), m.peer(), m.number(), m.cause(), null);
+      case MaxIs m -> new MaxIs(m.id(), m.t(), m.peer(), m.number(), m.cause(), null);
       default -> event;
     };
   }

@@ -65,7 +65,7 @@ public final class Figure {
   private static Trace withEnd(Trace trace) {
     TraceEvent last = trace.events().get(trace.events().size() - 1);
     List<TraceEvent> events = new ArrayList<>(trace.events());
-    events.add(new TraceEvent.Note(last.id() + 1, last.t(), ""));
+    events.add(new TraceEvent.Caption(last.id() + 1, last.t(), ""));
     return new Trace(trace.header(), trace.choices(), events, trace.findings());
   }
 

@@ -53,8 +53,7 @@ class SvgDiagramsTest {
       List<Header.Node> nodes =
           IntStream.range(0, peers).mapToObj(p -> new Header.Node("p" + p, "peer")).toList();
       Header header = new Header("A02", "Some peers", 1, Map.of(), nodes, "x", "abc", 500_000);
-      List<TraceEvent> events =
-          List.of(new TraceEvent.Call(0, 0, 0, "start", 0, new Value.Text("v")));
+      List<TraceEvent> events = List.of(new TraceEvent.Start(0, 0, 0, 0, new Value.Text("v")));
 
       assertThat(diagrams.svg(new Trace(header, List.of(), events, List.of())))
           .as("%d peers", peers)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -21,7 +22,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
-import paxoslab.topology.FaultNote;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -233,11 +233,11 @@ class RunOverviewTest {
   void overlappingPausesAreDividedAndACrashEndsOne() {
     List<TraceEvent> events =
         List.of(
-            new TraceEvent.Call(0, 0, 0, "start", 0, new Value.Text("x")),
-            new TraceEvent.Note(1, 10, 1, "is paused for 1 s", true),
-            new TraceEvent.Note(2, 20, 2, "is paused for 1 s", true),
+            new TraceEvent.Start(0, 0, 0, 0, new Value.Text("x")),
+            new TraceEvent.Pause(1, 10, 1, Duration.ofSeconds(1)),
+            new TraceEvent.Pause(2, 20, 2, Duration.ofSeconds(1)),
             new TraceEvent.Kill(3, 30, 1),
-            new TraceEvent.Note(4, 40, 2, "resumes", true),
+            new TraceEvent.Resume(4, 40, 2),
             new TraceEvent.Heal(5, 50));
     Timeline run =
         new Timeline(
@@ -254,7 +254,7 @@ class RunOverviewTest {
   @Test
   void aCloggedLinkHasABarUntilTheHeal() {
     TraceBuilder trace = new TraceBuilder("T", "test", 3);
-    int clog = trace.note(new FaultNote.Link(0, 2, /* isClogged= */ true).text());
+    int clog = trace.clog(0, 2);
     int heal = trace.after(1_000).heal();
     trace.start(0, 0, "x");
 

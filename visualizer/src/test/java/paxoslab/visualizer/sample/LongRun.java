@@ -128,14 +128,14 @@ public final class LongRun {
     Handler voter = (to, arrival) -> new AcceptReply(n >= promised[to], promised[to]);
     Handler learner =
         (to, arrival) -> {
-          tell(TraceEvent.Result.status(id, now, to, instance, Fate.CHOSEN, value, arrival));
+          tell(new TraceEvent.StatusIs(id, now, to, instance, Fate.CHOSEN, value, arrival, null));
           return new ChooseReply(true);
         };
     IntConsumer choose =
         cause -> round(new ChooseArgs(instance, value), peer, cause, learner, last -> {});
     IntConsumer accept =
         cause -> round(new AcceptArgs(instance, n, value), peer, cause, voter, choose);
-    int call = tell(new TraceEvent.Call(id, now, peer, "start", instance, value));
+    int call = tell(new TraceEvent.Start(id, now, peer, instance, value));
     round(new PrepareArgs(instance, n), peer, call, acceptor, accept);
   }
 

@@ -48,25 +48,27 @@ public final class TraceBuilder {
   /** A client is asked for something; {@code value} is null for a get. */
   public int asks(int client, String op, int number, String key, @Nullable String value) {
     Value written = value == null ? null : new Value.Text(value);
-    return add(new TraceEvent.Call(next(), t, client, op, number, written, key, TraceEvent.NONE));
+    return add(new TraceEvent.Invoke(next(), t, client, op, number, key, written));
   }
 
   /** A client's operation is complete; {@code read} is null but for a get. */
   public int completes(int client, String op, int number, @Nullable String read, int cause) {
     Value value = read == null ? null : new Value.Text(read);
-    return add(
-        new TraceEvent.Result(
-            next(), t, client, op, number, null, value, TraceEvent.NONE, cause, null));
+    return add(new TraceEvent.Return(next(), t, client, op, number, value, cause));
   }
 
   /** A server starts an instance. */
   public int proposes(int server, int seq, Value value, int cause) {
-    return add(new TraceEvent.Call(next(), t, server, "start", seq, value, null, cause));
+    return add(new TraceEvent.Start(next(), t, server, seq, value, cause, null));
   }
 
   /** A server knows an instance. */
   public int knows(int server, int seq, Value value, int cause) {
-    return add(TraceEvent.Result.status(next(), t, server, seq, Fate.CHOSEN, value, cause));
+    return add(new TraceEvent.StatusIs(next(), t, server, seq, Fate.CHOSEN, value, cause, null));
+  }
+
+  public int clog(int from, int to) {
+    return add(new TraceEvent.Clog(next(), t, from, to, /* clogged= */ true));
   }
 
   public int timer(int peer, int cause) {
@@ -80,16 +82,19 @@ public final class TraceBuilder {
   }
 
   public int start(int peer, int seq, String value) {
-    return add(new TraceEvent.Call(next(), t, peer, "start", seq, new Value.Text(value)));
+    return add(new TraceEvent.Start(next(), t, peer, seq, new Value.Text(value)));
   }
 
   public int done(int peer, int seq) {
-    return add(new TraceEvent.Call(next(), t, peer, "done", seq, null));
+    return add(new TraceEvent.Done(next(), t, peer, seq));
   }
 
   /** A peer's answer to min or max. */
   public int number(int peer, String op, int number) {
-    return add(TraceEvent.Result.number(next(), t, peer, op, number, TraceEvent.NONE));
+    return add(
+        op.equals("min")
+            ? new TraceEvent.MinIs(next(), t, peer, number, TraceEvent.NONE, null)
+            : new TraceEvent.MaxIs(next(), t, peer, number, TraceEvent.NONE, null));
   }
 
   public int send(int from, int to, Request<?> msg, int cause) {
@@ -128,16 +133,17 @@ public final class TraceBuilder {
 
   public int chosen(int peer, int seq, String value, int cause) {
     return add(
-        TraceEvent.Result.status(next(), t, peer, seq, Fate.CHOSEN, new Value.Text(value), cause));
+        new TraceEvent.StatusIs(
+            next(), t, peer, seq, Fate.CHOSEN, new Value.Text(value), cause, null));
   }
 
   public int pending(int peer, int seq, int cause) {
-    return add(TraceEvent.Result.status(next(), t, peer, seq, Fate.PENDING, null, cause));
+    return add(new TraceEvent.StatusIs(next(), t, peer, seq, Fate.PENDING, null, cause, null));
   }
 
   public int forgotten(int peer, int seq) {
     return add(
-        TraceEvent.Result.status(next(), t, peer, seq, Fate.FORGOTTEN, null, TraceEvent.NONE));
+        new TraceEvent.StatusIs(next(), t, peer, seq, Fate.FORGOTTEN, null, TraceEvent.NONE, null));
   }
 
   public int partition(String groups) {
@@ -165,7 +171,7 @@ public final class TraceBuilder {
   }
 
   public int note(String text) {
-    return add(new TraceEvent.Note(next(), t, text));
+    return add(new TraceEvent.Caption(next(), t, text));
   }
 
   public int log(int peer, String text, int cause) {

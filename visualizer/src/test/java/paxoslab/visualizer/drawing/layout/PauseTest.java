@@ -21,7 +21,7 @@ class PauseTest {
     List<TraceEvent> events = new ArrayList<>();
     for (int i = 0; i < 2 * rounds; i++) {
       long time = (long) i / 2 * SECOND + i % 2;
-      events.add(new TraceEvent.Call(i, time, 0, "start", i, new Value.Text("v")));
+      events.add(new TraceEvent.Start(i, time, 0, i, new Value.Text("v")));
     }
     Header header =
         new Header(

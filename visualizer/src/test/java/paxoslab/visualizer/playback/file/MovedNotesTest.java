@@ -32,7 +32,7 @@ class MovedNotesTest {
   private static Trace run(String letters) {
     List<TraceEvent> events = new ArrayList<>();
     for (int id = 0; id < letters.length(); id++) {
-      events.add(new TraceEvent.Note(id, id * 10L, letters.substring(id, id + 1)));
+      events.add(new TraceEvent.Caption(id, id * 10L, letters.substring(id, id + 1)));
     }
     return new Trace(Samples.brokenPromise().header(), List.of(), events, List.of());
   }

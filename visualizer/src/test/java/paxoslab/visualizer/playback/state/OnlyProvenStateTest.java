@@ -154,7 +154,7 @@ class OnlyProvenStateTest {
     int begins = Roles.of(real).leadershipStarts(real).findFirst().orElseThrow();
     int leader = real.lane(begins);
     List<TraceEvent> events = new ArrayList<>(real.trace().events());
-    events.set(0, new TraceEvent.Note(real.event(0).id(), 0, Trace.PLAYS + real.laneName(leader)));
+    events.set(0, new TraceEvent.Scripted(real.event(0).id(), 0, List.of(real.laneName(leader))));
     Timeline run = new Timeline(new Trace(real.trace().header(), List.of(), events, List.of()));
     int told =
         run.where(e -> e instanceof TraceEvent.DeliverReply r && r.to() == leader).length() - 1;
@@ -173,7 +173,7 @@ class OnlyProvenStateTest {
     int id = real.event(last).id() + 1;
     List<TraceEvent> events = new ArrayList<>(real.trace().events());
     events.set(
-        0, new TraceEvent.Note(real.event(0).id(), 0, Trace.PLAYS + real.laneName(stale.from())));
+        0, new TraceEvent.Scripted(real.event(0).id(), 0, List.of(real.laneName(stale.from()))));
     events.add(
         new TraceEvent.Send(
             id, real.time(last), id, stale.from(), stale.to(), stale.msg(), -1, null));

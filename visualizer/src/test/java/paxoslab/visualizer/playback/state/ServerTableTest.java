@@ -92,7 +92,7 @@ class ServerTableTest {
 
   @Test
   void aScriptedServerDoesNotHaveTheEntriesThatItSends() {
-    events.add(new TraceEvent.Note(0, 0, Trace.PLAYS + "s1"));
+    events.add(new TraceEvent.Scripted(0, 0, List.of("s1")));
     int wrote = write(answer(send(0, ENTRY), true), "log", ENTRY);
 
     assertThat(log().at(wrote, 1)).isEmpty();
