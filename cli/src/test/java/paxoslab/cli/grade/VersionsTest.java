@@ -54,6 +54,23 @@ class VersionsTest {
   }
 
   @Test
+  void teamsChangeHoldsAMemberWhoMovesToThePartnersVersion() throws IOException {
+    String team = "submission,id,submitted|team,101,@%s|team,102,";
+    folder.upload("early/team/", 400);
+    folder.upload("late/team/", 900);
+    folder.give(0, team.formatted("10-28"), "--lab A --in early");
+    folder.give(0, team.formatted("11-20"), "--lab A --in late");
+    folder.give(0, "id,due|101,@11-21", "--lab A");
+    folder.table("r/labs/A/changes.csv", "student,points,reason|team,+7,Appeal");
+    folder.grade(0, "--out r");
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ada Ash 907, Bob Birch 407");
+
+    assertThat(folder.give(1, "id,due|102,@11-21", "--lab A")).contains("changes.csv:2");
+
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ada Ash 907, Bob Birch ");
+  }
+
+  @Test
   void versionThatCameLastCountsIfNothingOrdersThemAndRepeatingChangesNoOrder() throws IOException {
     folder.removePenalty();
     List<String> scores = new ArrayList<>();

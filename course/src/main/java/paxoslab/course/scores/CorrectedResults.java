@@ -19,8 +19,9 @@ import paxoslab.course.results.ResultFolder;
 import paxoslab.course.scores.PointChange.Row;
 
 /**
- * Remembers which results each row of a {@link ChangesFile} has corrected. A row holds the grade of
- * any other result. The staff confirm it by editing it, which makes it a new row.
+ * Remembers which result each row of a {@link ChangesFile} has corrected for each of its students.
+ * A row holds the grade of any other result. The staff confirm it by editing it, which makes it a
+ * new row.
  */
 public final class CorrectedResults {
   /** The file's contents. Rows are identified by {@link Row#key}. */
@@ -28,11 +29,29 @@ public final class CorrectedResults {
     /** By row, the {@link Grade#resultKey}s. */
     final Map<String, Set<String>> results = new TreeMap<>();
 
+    /**
+     * By row, which of its {@link #results} each student had when the row first reached them. They
+     * differ if different versions count for the members of a team.
+     */
+    final Map<String, List<StudentResult>> studentResults = new TreeMap<>();
+
     /** The rows that merges have brought, also if the staff have edited or deleted them since. */
     final Set<String> merged = new TreeSet<>();
 
     /** See {@link Row#mayBeAmbiguous}. */
     final Set<String> mayBeAmbiguous = new TreeSet<>();
+  }
+
+  /**
+   * One student's corrected result.
+   *
+   * @param mention identifies the student in this folder's {@link CoursePeople}
+   */
+  private record StudentResult(int mention, String resultKey) {
+    boolean isOf(Student student, CoursePeople people) {
+      // The staff may have deleted the list of people, or taken it from a backup.
+      return mention < people.mentionCount() && people.personOf(mention) == student.person();
+    }
   }
 
   private final JsonRecord<Saved> file;
@@ -101,19 +120,12 @@ public final class CorrectedResults {
     Set<Integer> confirmed = new HashSet<>();
     for (Row row : rows) {
       List<Student> students = row.students(graded, people, lab);
-      boolean isUnassigned = !has(row);
-      if (isUnassigned) {
-        newRows.add(row.key());
-      }
-      for (Grade grade : grades) {
-        if (!students.contains(grade.student())) {
-          continue;
-        }
-        Set<String> results = saved.results.computeIfAbsent(row.key(), key -> new TreeSet<>());
-        if (isUnassigned) {
-          results.add(grade.resultKey());
-        }
-        if (!results.contains(grade.resultKey()) && grade.changes().contains(row.change())) {
+      List<Grade> named =
+          grades.stream().filter(grade -> students.contains(grade.student())).toList();
+      assignResults(row, named, people);
+      for (Grade grade : named) {
+        boolean isCorrected = resultsOf(grade.student(), row, people).contains(grade.resultKey());
+        if (!isCorrected && grade.changes().contains(row.change())) {
           String detail =
               "%s: %s, now for %d of %d"
                   .formatted(
@@ -136,10 +148,44 @@ public final class CorrectedResults {
         confirmed);
   }
 
+  /**
+   * Gives a new row the results of the grades that it names. A student whom it reaches only later,
+   * as a new partner or through a merge, must have one of those.
+   */
+  private void assignResults(Row row, List<Grade> named, CoursePeople people) {
+    if (!has(row)) {
+      newRows.add(row.key());
+      for (Grade grade : named) {
+        saved.results.computeIfAbsent(row.key(), _ -> new TreeSet<>()).add(grade.resultKey());
+      }
+    }
+    Set<String> results = saved.results.getOrDefault(row.key(), Set.of());
+    List<Grade> reached =
+        named.stream()
+            .filter(grade -> results.contains(grade.resultKey()))
+            .filter(grade -> resultsOf(grade.student(), row, people).isEmpty())
+            .toList();
+    for (Grade grade : reached) {
+      saved
+          .studentResults
+          .computeIfAbsent(row.key(), _ -> new ArrayList<>())
+          .add(new StudentResult(grade.student().person(), grade.resultKey()));
+    }
+  }
+
+  /** The results that a row has corrected for a student, who has two if both may count. */
+  private List<String> resultsOf(Student student, Row row, CoursePeople people) {
+    return saved.studentResults.getOrDefault(row.key(), List.of()).stream()
+        .filter(result -> result.isOf(student, people))
+        .map(StudentResult::resultKey)
+        .toList();
+  }
+
   /** Saves what is known about these rows, and forgets all others. */
   void save(List<Row> rows) throws IOException {
     List<String> keys = rows.stream().map(Row::key).toList();
     saved.results.keySet().retainAll(keys);
+    saved.studentResults.keySet().retainAll(keys);
     saved.mayBeAmbiguous.retainAll(keys);
     if (!rows.isEmpty() || Files.exists(file.path())) {
       file.write(saved);
