@@ -111,6 +111,9 @@ public record PointChange(BigDecimal points, String reason, String by, boolean i
     } else if (mayMeanStudentWithoutFiles && !named.isEmpty()) {
       found = named;
     } else if (found.isEmpty()) {
+      found = formerStudents(namedPeople, people);
+    }
+    if (found.isEmpty()) {
       throw new CourseException(
           "%sthere is no submission or student %s; write a name, an address or a login"
               .formatted(location, reference));
@@ -137,6 +140,16 @@ public record PointChange(BigDecimal points, String reason, String by, boolean i
               .formatted(location, reference, names(named, " or "), names(authors, " and ")));
     }
     return found;
+  }
+
+  /** Those of these people whom an earlier class list had. Their rows outlast that list. */
+  private static List<Student> formerStudents(Set<Integer> unlisted, CoursePeople people) {
+    Set<Integer> unidentified = people.unidentifiedMentions();
+    return unlisted.stream()
+        .filter(person -> !unidentified.contains(person))
+        .map(people::student)
+        .map(student -> student.withSubmissionAndName(/* newSubmission= */ "", student.name()))
+        .toList();
   }
 
   /** Without a roster, a student is known only by the name of their submissions. */
