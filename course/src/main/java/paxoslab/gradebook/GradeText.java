@@ -63,9 +63,14 @@ final class GradeText {
 
   /**
    * The score of students who share a submission, such as {@code 10 or 8} if one of them was late.
+   * An excused student has none.
    */
   static String scores(List<Grade> members) {
-    return members.stream().map(Grade::scoreText).distinct().collect(Collectors.joining(" or "));
+    return members.stream()
+        .filter(member -> !member.isExcused())
+        .map(Grade::scoreText)
+        .distinct()
+        .collect(Collectors.joining(" or "));
   }
 
   /**

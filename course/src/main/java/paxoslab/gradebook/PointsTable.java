@@ -89,7 +89,7 @@ final class PointsTable {
           HtmlTable.withSubtitle("Changed by the staff", change.reason()),
           change.signedPoints());
     }
-    addRow("sum", sumLabel, grade.scoreText());
+    addRow("sum", sumLabel, grade.isExcused() ? PointChange.EXCUSED : grade.scoreText());
   }
 
   private void addBugRow(int number, GradedBug bug) {

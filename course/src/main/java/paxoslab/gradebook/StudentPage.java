@@ -17,6 +17,7 @@ import paxoslab.course.rubric.CourseRubric;
 import paxoslab.course.rubric.SeedKind;
 import paxoslab.course.rubric.Visibility;
 import paxoslab.course.scores.Grade;
+import paxoslab.course.scores.PointChange;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.util.Phrases;
@@ -78,19 +79,22 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     Grade teamGrade = Grade.bySubmission(visibleGrades).get(0);
     GradeResult result = teamGrade.result();
     boolean anyTestRan = result.parts().stream().anyMatch(PartResult::wasRun);
+    boolean isExcused = members.stream().allMatch(Grade::isExcused);
     String main =
         notice
             + hiddenResultsNotice(members.get(0), result)
             + statusReason(result)
-            + pointsSection(result, visibleGrades, sumLabel)
+            + (isExcused ? excuseReasons(members) : pointsSection(result, visibleGrades, sumLabel))
             + (anyTestRan ? topicBars(result) : "")
-            + details(teamGrade)
+            + (result.status() == Status.NOT_SUBMITTED ? "" : details(teamGrade))
             + footer(teamGrade);
     String name = teamGrade.student().name();
     return GradeHtml.page(
         rubric.assignment() + ": " + name,
         rubric.assignment() + " · " + name + (audience.staff() ? " · for the staff" : ""),
-        "%s of %d %s".formatted(GradeText.scores(visibleGrades), result.points(), unit),
+        isExcused
+            ? "Excused"
+            : "%s of %d %s".formatted(GradeText.scores(visibleGrades), result.points(), unit),
         "<p>" + GradeHtml.escape(summary(visibleGrades)) + "</p>\n",
         main);
   }
@@ -102,6 +106,15 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     return showsReason && result.reason() != null
         ? "<pre>" + GradeHtml.escape(result.reason()) + "</pre>\n"
         : "";
+  }
+
+  private static String excuseReasons(List<Grade> members) {
+    return members.stream()
+        .flatMap(member -> member.changes().stream())
+        .filter(PointChange::isExcuse)
+        .map(excuse -> "<p>Reason: " + GradeHtml.escape(excuse.reason()) + "</p>\n")
+        .distinct()
+        .collect(Collectors.joining());
   }
 
   private String pointsSection(GradeResult result, List<Grade> members, String sumLabel) {
@@ -132,7 +145,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
         };
     headline = (headline + " " + grade.safety().describe()).strip();
     if (members.stream().allMatch(Grade::isExcused)) {
-      return "This lab is excused, so its points don't count. " + headline;
+      return "This lab doesn't count towards the total. " + headline;
     }
     String late = Phrases.count(grade.daysLate(), "day");
     boolean hasSamePenalty =

@@ -61,6 +61,35 @@ class ExcusesTest {
   }
 
   @Test
+  void excuseOutlastsANewClassListWithoutItsStudent() throws IOException {
+    gradeAdasPartA();
+    folder.give(0, GRADEBOOK.formatted("") + "|Cyd Cole,103,cyd,,,", "");
+    change("A", "Cyd Cole,excused,In hospital");
+    folder.grade(0, "--out r");
+
+    folder.give(0, GRADEBOOK.formatted("") + "|Dee Dunn,104,dee,,,", "");
+
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ada Ash 500, Cyd Cole excused");
+  }
+
+  @Test
+  void excusedStudentsPageHasTheReasonAndTheFeedbackButNoScore() throws IOException {
+    gradeAdasPartA();
+    change("A", "bob,excused,In hospital");
+
+    folder.grade(0, "--out r");
+    assertThat(folder.read("r/html/students/Bob Birch/A.html"))
+        .contains("<h1>Excused</h1>", "In hospital")
+        .doesNotContain("of 1000", "/ 1000", "Your points");
+
+    folder.upload("a/birchbob_102_9004_", 900);
+    folder.grade(0, "--out r --lab A --in a");
+    assertThat(folder.read("r/html/students/Bob Birch/A.html"))
+        .contains("<h1>Excused</h1>", "In hospital", "900 / 1000")
+        .doesNotContain("of 1000 points", "Your points");
+  }
+
+  @Test
   void excusedFilesAreNeitherHeldNorUploaded() throws IOException {
     gradeAdasPartA();
     folder.upload("a/birchbob_102_9004_", 900);
