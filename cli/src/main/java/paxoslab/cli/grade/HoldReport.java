@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -16,6 +17,8 @@ import paxoslab.course.Student;
 import paxoslab.course.download.HandedInFolder;
 import paxoslab.course.people.CoursePeople;
 import paxoslab.course.results.ResultFolder;
+import paxoslab.course.scores.Grade;
+import paxoslab.course.versions.SubmissionId;
 import paxoslab.pipeline.Course;
 import paxoslab.pipeline.CourseLab;
 import paxoslab.pipeline.LabGrades;
@@ -24,12 +27,18 @@ import paxoslab.util.LineWrap;
 
 /** Lists the open grades of all labs, with the row or setting that resolves each. */
 record HoldReport(Surroundings surroundings, Course course, CoursePeople people) {
+  /** The holds whose remedy is a roster with the column {@code submission}. */
+  private static final Set<Reason> RESOLVED_BY_SUBMISSION_ROW =
+      Set.of(Reason.UNKNOWN_AUTHORS, Reason.UNKNOWN_GROUP, Reason.NO_TIME);
+
   /** Prints the report; returns true if any grade is open. */
   boolean print(List<LabGrades> labs) {
     List<String> sections = new ArrayList<>();
     for (LabGrades lab : labs) {
       List<Held> open = new ArrayList<>();
-      lab.grades().forEach(grade -> open.addAll(Held.each(grade.student(), grade.holds())));
+      for (Grade grade : lab.grades()) {
+        grade.holds().forEach(hold -> open.add(new Held(asInRemedy(grade, hold, lab), hold)));
+      }
       lab.outcome()
           .heldWithoutGrade()
           .forEach(student -> open.addAll(Held.each(student, student.holds())));
@@ -46,6 +55,18 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
       sections.forEach(surroundings.out()::println);
     }
     return !sections.isEmpty();
+  }
+
+  /**
+   * A grade's student, with the submission's name that the hold's remedy takes. A roster names the
+   * files as they came, whereas their result keeps the name of the version that they replace.
+   */
+  private static Student asInRemedy(Grade grade, Hold hold, LabGrades lab) {
+    Student student = grade.student();
+    SubmissionId files = lab.outcome().counting().get(grade.name());
+    return files != null && RESOLVED_BY_SUBMISSION_ROW.contains(hold.reason())
+        ? student.withSubmissionAndName(files.name(), student.name())
+        : student;
   }
 
   /** One hold of one student. */

@@ -6,6 +6,8 @@ import static paxoslab.cli.grade.GradingFolder.moodleRow;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +54,21 @@ class DeadlinesTest {
     assertThat(folder.give(2, "submission,submitted|a1,@10-31", "--lab A")).contains("paxos-a1");
 
     folder.give(0, "submission,submitted|paxos-a1,@10-31", "--lab A");
+    assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 800");
+  }
+
+  @Test
+  void holdOfAMailedVersionHasTheNameThatDatesIt() throws IOException {
+    folder.upload("in/a1/", 600);
+    folder.give(0, "login,submitted|a1,@10-20", "--lab A --in in");
+    folder.upload("mail/paxos-a1/", 1000);
+    folder.grade(1, "--out r --lab A --in mail");
+
+    Matcher held =
+        Pattern.compile("(?m)^ {4}(\\S+) \\(Ann\\)$").matcher(folder.grade(1, "--out r"));
+    assertThat(held.find()).isTrue();
+    folder.give(0, "submission,submitted|" + held.group(1) + ",@10-31", "--lab A");
+
     assertThat(folder.scores("r/labs/A")).isEqualTo("Ann 800");
   }
 

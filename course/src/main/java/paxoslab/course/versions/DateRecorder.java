@@ -127,8 +127,8 @@ final class DateRecorder {
   }
 
   /**
-   * A resubmission takes over the earlier version's result name, and is listed under it. While it
-   * lacks a time, a new time for that name may therefore mean either version.
+   * A resubmission takes over the earlier version's result name, and its grade is listed under it.
+   * While it lacks a time, a new time for that name may therefore mean either version.
    */
   private void requireNoLaterVersionIsMeant(
       Student row, SubmittedVersion named, RosterFile roster) {
