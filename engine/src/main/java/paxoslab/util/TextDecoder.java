@@ -1,6 +1,10 @@
 package paxoslab.util;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apache.commons.io.ByteOrderMark.UTF_16BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_16LE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32BE;
+import static org.apache.commons.io.ByteOrderMark.UTF_32LE;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -11,9 +15,9 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
-import java.util.stream.Stream;
-import org.apache.commons.io.ByteOrderMark;
+import org.apache.commons.io.Charsets;
+import org.apache.commons.io.function.Uncheck;
+import org.apache.commons.io.input.BOMInputStream;
 
 /** Decodes a file as UTF-8, or as its byte-order mark says. It never guesses an encoding. */
 public final class TextDecoder {
@@ -38,7 +42,8 @@ public final class TextDecoder {
   /**
    * Decodes a file that must never be rejected for its encoding, such as a source. An undecodable
    * byte always becomes the same character, so a name in a code page compiles, and stays the same
-   * name in all files.
+   * name in all files. A decoder's own replacement won't do, because it is the same for all bytes:
+   * two such names, or the labels {@code 'ä'} and {@code 'ö'}, would become duplicates.
    */
   public static String decode(byte[] bytes) {
     CharsetDecoder decoder = charsetOf(bytes).newDecoder();
@@ -63,21 +68,14 @@ public final class TextDecoder {
   }
 
   private static Charset charsetOf(byte[] bytes) {
-    // The mark of UTF-32LE begins with that of UTF-16LE.
-    return Stream.of(
-            ByteOrderMark.UTF_32LE,
-            ByteOrderMark.UTF_32BE,
-            ByteOrderMark.UTF_16LE,
-            ByteOrderMark.UTF_16BE)
-        .filter(mark -> beginsWith(bytes, mark.getBytes()))
-        .findFirst()
-        .map(mark -> Charset.forName(mark.getCharsetName()))
-        .orElse(UTF_8);
-  }
-
-  private static boolean beginsWith(byte[] bytes, byte[] mark) {
-    return bytes.length >= mark.length
-        && Arrays.equals(bytes, 0, mark.length, mark, 0, mark.length);
+    String marked =
+        Uncheck.get(() ->
+            BOMInputStream.builder()
+                .setByteArray(bytes)
+                .setByteOrderMarks(UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE)
+                .get()
+                .getBOMCharsetName());
+    return Charsets.toCharset(marked, UTF_8);
   }
 
   private static String withoutMark(String text) {

@@ -40,6 +40,14 @@ class TextDecoderTest {
         .isEqualTo("int " + alone + ";");
   }
 
+  @Test
+  void namesThatDifferOnlyInLettersOfACodePageStayDifferent() {
+    Charset cyrillic = Charset.forName("windows-1251");
+
+    assertThat(TextDecoder.decode("ключ".getBytes(cyrillic)))
+        .isNotEqualTo(TextDecoder.decode("срок".getBytes(cyrillic)));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "name\nBjörn\n", "char mark = '§';", "// ~{<:Ky2;S{#,NpJ)l6HK!#~}"})
   void validUtf8IsNeverTakenForAnotherEncoding(String text) {
