@@ -38,7 +38,7 @@ final class DecodedMessages {
   /** By a request's type name in the trace: whether any invariant checks that type. */
   private final Map<String, Boolean> isCheckedByType = new HashMap<>();
 
-  /** The decoded messages, by the position of their Send or Reply event in the run. */
+  /** The decoded messages, by the id of their Send or Reply event. */
   private final List<@Nullable Object> records = new ArrayList<>();
 
   /** A cache by link, because most messages are heartbeats or replies that equal the last one. */
@@ -128,11 +128,11 @@ final class DecodedMessages {
   }
 
   private Object decodeBody(TraceEvent sent, Value.Struct body, int link) {
-    int position = run.positionAtOrBefore(sent.id());
-    while (records.size() <= position) {
+    int id = sent.id();
+    while (records.size() <= id) {
       records.add(null);
     }
-    Object cached = records.get(position);
+    Object cached = records.get(id);
     if (cached != null) {
       return cached;
     }
@@ -141,7 +141,7 @@ final class DecodedMessages {
       decoded = new Decoded(body, decoder.toRecord(body));
       lastDecoded[link] = decoded;
     }
-    records.set(position, decoded.record);
+    records.set(id, decoded.record);
     return decoded.record;
   }
 }

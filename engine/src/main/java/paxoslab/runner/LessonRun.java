@@ -308,7 +308,8 @@ final class LessonRun implements ReplayableRun {
         world.remoteCalls(),
         stack,
         List.copyOf(supervisor.measurements()),
-        supervisor.notedViolations());
+        supervisor.notedViolations(),
+        /* keptEvents= */ List.of());
   }
 
   private static int printedLines(List<TraceEvent> run) {

@@ -239,6 +239,8 @@ final class ParallelJobs {
     List<Choice> keptChoices =
         trace.choices().stream().filter(choice -> choice.key().equals(Choices.SLOW_LOOPS)).toList();
     List<TraceEvent> keptEvents = trace.events().stream().filter(plan::keepsEvent).toList();
-    return run.with(new Trace(trace.header(), keptChoices, keptEvents, trace.findings()));
+    return run.withKeptEvents(
+        new Trace(trace.header(), keptChoices, /* events= */ List.of(), trace.findings()),
+        keptEvents);
   }
 }

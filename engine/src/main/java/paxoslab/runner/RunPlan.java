@@ -23,7 +23,10 @@ public interface RunPlan {
   /** Called by a job when it begins a run; never by two at the same time. */
   void onRunStarted(Run run);
 
-  /** True for the events of a passing run that the caller reads. Jobs drop the others. */
+  /**
+   * True for the events of a passing run that the caller reads. Jobs move them to {@link
+   * SeedRun#keptEvents}, and drop the others.
+   */
   default boolean keepsEvent(TraceEvent event) {
     return false;
   }

@@ -8,6 +8,7 @@ import paxoslab.scenario.Measurement;
 import paxoslab.scenario.Supervisor;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 
 /**
  * One run of a lesson.
@@ -21,6 +22,8 @@ import paxoslab.trace.Trace;
  * @param measurements the costs that the test measured
  * @param notedViolations the first violation of each hard rule that the test only notes. The trace
  *     has them as warnings
+ * @param keptEvents if a parallel job has dropped the events from the trace, those that the {@link
+ *     RunPlan} keeps; otherwise empty
  */
 public record SeedRun(
     Trace trace,
@@ -30,7 +33,8 @@ public record SeedRun(
     long remoteCalls,
     FailureStack stack,
     List<Measurement> measurements,
-    List<Finding> notedViolations) {
+    List<Finding> notedViolations,
+    List<TraceEvent> keptEvents) {
   /** A run that passed, or whose stack is unknown. */
   public SeedRun(Trace trace, int events, long remoteCalls) {
     this(
@@ -41,7 +45,8 @@ public record SeedRun(
         remoteCalls,
         FailureStack.NONE,
         /* measurements= */ List.of(),
-        /* notedViolations= */ List.of());
+        /* notedViolations= */ List.of(),
+        /* keptEvents= */ List.of());
   }
 
   /** The seed of the run. */
@@ -79,13 +84,36 @@ public record SeedRun(
   /** The same run with more, or less, of what is known about it. */
   SeedRun with(Trace told) {
     return new SeedRun(
-        told, events, slowWakeUps, printed, remoteCalls, stack, measurements, notedViolations);
+        told,
+        events,
+        slowWakeUps,
+        printed,
+        remoteCalls,
+        stack,
+        measurements,
+        notedViolations,
+        keptEvents);
+  }
+
+  /** The same run with a trace that has no events, and with those that are still needed. */
+  SeedRun withKeptEvents(Trace withoutEvents, List<TraceEvent> kept) {
+    return new SeedRun(
+        withoutEvents,
+        events,
+        slowWakeUps,
+        printed,
+        remoteCalls,
+        stack,
+        measurements,
+        notedViolations,
+        kept);
   }
 
   /** The same run without its events, which take memory and are in no report. */
   public SeedRun withoutEvents() {
-    return trace.events().isEmpty() && trace.choices().isEmpty()
+    return trace.events().isEmpty() && trace.choices().isEmpty() && keptEvents.isEmpty()
         ? this
-        : with(new Trace(trace.header(), List.of(), List.of(), trace.findings()));
+        : withKeptEvents(
+            new Trace(trace.header(), List.of(), List.of(), trace.findings()), List.of());
   }
 }

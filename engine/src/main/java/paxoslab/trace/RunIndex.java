@@ -21,7 +21,8 @@ import paxoslab.trace.TraceEvent.Send;
  * agree.
  *
  * <p>The index doesn't copy the list of events, so it also works while the run appends to it. The
- * events' ids must ascend.
+ * list must have all events from the run's beginning, so that an event's id is its position. {@link
+ * PartialRunIndex} takes a selection.
  *
  * <pre>{@code
  * RunIndex run = new RunIndex(trace.events());
@@ -49,30 +50,6 @@ public class RunIndex {
   /** Indexes these events; more may be appended later. */
   public RunIndex(List<TraceEvent> events) {
     this.events = events;
-  }
-
-  /**
-   * Returns the position of the last event whose id is at most {@code id}, or -1 if there is none.
-   */
-  public final int positionAtOrBefore(int id) {
-    if (id < 0) {
-      return -1;
-    }
-    int low = 0;
-    int high = events.size() - 1;
-    while (low <= high) {
-      // In a trace from the simulator, ids equal positions, so the first probe succeeds.
-      int middle = low <= id && id <= high ? id : (low + high) >>> 1;
-      int middleId = events.get(middle).id();
-      if (middleId == id) {
-        return middle;
-      } else if (middleId < id) {
-        low = middle + 1;
-      } else {
-        high = middle - 1;
-      }
-    }
-    return high;
   }
 
   /**
@@ -111,12 +88,16 @@ public class RunIndex {
         .orElse(finding.at());
   }
 
-  /** The event with this id. */
-  public final Optional<TraceEvent> event(int id) {
-    int position = positionAtOrBefore(id);
-    return position >= 0 && events.get(position).id() == id
-        ? Optional.of(events.get(position))
-        : Optional.empty();
+  /** The event with this id; empty for {@link TraceEvent#NONE} and after the last event. */
+  public Optional<TraceEvent> event(int id) {
+    if (id < 0 || id >= events.size()) {
+      return Optional.empty();
+    }
+    TraceEvent event = events.get(id);
+    if (event.id() != id) {
+      throw new IllegalStateException("event " + event.id() + " is at position " + id);
+    }
+    return Optional.of(event);
   }
 
   /**
@@ -154,7 +135,10 @@ public class RunIndex {
 
   /** The events of one type that come before this one, in order. */
   public final <T extends TraceEvent> Stream<T> eventsBefore(int id, Class<T> type) {
-    return eventsOfType(events.subList(0, positionAtOrBefore(id - 1) + 1), type);
+    return events.stream()
+        .takeWhile(event -> event.id() < id)
+        .filter(type::isInstance)
+        .map(type::cast);
   }
 
   /** A node's events, without the timers, of which a stalled run may have millions. */
@@ -180,9 +164,9 @@ public class RunIndex {
 
   /** True if the peer that stops at this event restarts later in the run. */
   public final boolean restartsLater(TraceEvent crash) {
-    return eventsOfType(
-            events.subList(positionAtOrBefore(crash.id()) + 1, events.size()), Restart.class)
-        .anyMatch(restart -> restart.peer() == crash.peer());
+    return events.reversed().stream()
+        .takeWhile(event -> event.id() > crash.id())
+        .anyMatch(event -> event instanceof Restart && event.peer() == crash.peer());
   }
 
   /** The events of one type, in order. */

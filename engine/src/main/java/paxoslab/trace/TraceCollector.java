@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** Collects the header, choices, events and violations that it receives into a {@link Trace}. */
 public class TraceCollector implements TraceSink {
   private @Nullable Header header;
+  private StoredIds storedIds = new StoredIds();
   private final List<Choice> choices = new ArrayList<>();
   private final List<TraceEvent> events = new ArrayList<>();
   private final List<Finding> findings = new ArrayList<>();
@@ -15,6 +16,16 @@ public class TraceCollector implements TraceSink {
   @Override
   public void header(Header header) {
     this.header = header;
+  }
+
+  @Override
+  public void storedIds(StoredIds ids) {
+    storedIds = ids;
+  }
+
+  /** The ids that the events have in the file from which they were read. */
+  public StoredIds storedIds() {
+    return storedIds;
   }
 
   @Override
@@ -47,6 +58,8 @@ public class TraceCollector implements TraceSink {
 
   /** The trace so far; it must have a header. */
   public Trace trace() {
-    return new Trace(Objects.requireNonNull(header), choices, events, findings);
+    // The header precedes the events, so the reader couldn't renumber it.
+    Header renumbered = new Renumbering(storedIds).renumbered(Objects.requireNonNull(header));
+    return new Trace(renumbered, choices, events, findings);
   }
 }

@@ -10,10 +10,10 @@ import paxoslab.api.Request;
 import paxoslab.wire.Value;
 
 /**
- * One thing that happened. Ids rise strictly; {@code t} is virtual time in microseconds and never
- * falls. {@code cause} is the id of the event whose handling produced this one, or {@link #NONE}.
- * Messages are in neutral form. {@code at} is the student's line ({@code PaxosPeer.java:88}) or
- * null.
+ * One thing that happened. Its id is its position in the run; {@code t} is virtual time in
+ * microseconds and never falls. {@code cause} is the id of the event whose handling produced this
+ * one, or {@link #NONE}. Messages are in neutral form. {@code at} is the student's line ({@code
+ * PaxosPeer.java:88}) or null.
  */
 public sealed interface TraceEvent {
   /** No event, no instance, no peer. */

@@ -12,7 +12,8 @@ import java.util.function.LongConsumer;
 /**
  * Reads traces, whole or line by line in constant memory. It names the file and line of the first
  * problem. A file that was cut short is no error: it is read as far as it goes, with a warning.
- * Unknown fields are skipped.
+ * Unknown fields are skipped. If the file's ids have gaps, the events are renumbered ({@link
+ * Renumbering}).
  */
 public final class TraceReader {
   /** The format that the header of a trace names. */
@@ -21,6 +22,8 @@ public final class TraceReader {
   private final TraceSink sink;
   private final Header header;
   private final LineDecoder decoder;
+  private final StoredIds ids = new StoredIds();
+  private final Renumbering renumbering = new Renumbering(ids);
   private int lastId = TraceEvent.NONE;
   private long lastTime;
   private boolean findings;
@@ -104,6 +107,7 @@ public final class TraceReader {
     Header header = LineDecoder.readHeader(lines.readFirstLine());
     sink.header(header);
     TraceReader reader = new TraceReader(sink, header);
+    sink.storedIds(reader.ids);
     List<String> warnings = new ArrayList<>();
     header.omitted().notice().ifPresent(notice -> warnings.add(lines.file() + ": " + notice));
     try {
@@ -133,6 +137,10 @@ public final class TraceReader {
       case "finding" -> {
         findings = true;
         Finding finding = decoder.readFinding(line);
+        if (ids.hasGaps()) {
+          renumbering.rewriteFinding(line);
+          finding = decoder.readFinding(line);
+        }
         sink.finding(
             line.has("facts")
                 ? finding
@@ -165,9 +173,18 @@ public final class TraceReader {
     if (t < lastTime) {
       throw line.error("t", "time never falls: expected " + lastTime + " or more, found " + t);
     }
-    TraceEvent event = decoder.readEvent(line, type, id, t);
+    TraceEvent stored = decoder.readEvent(line, type, id, t);
     lastId = id;
     lastTime = t;
-    sink.event(event);
+    int position = ids.count();
+    if (id == position) {
+      ids.add(id);
+      sink.event(stored);
+    } else if (stored.send() == TraceEvent.NONE || ids.hasEvent(stored.send())) {
+      // An event about a message that the file lacks can't be represented, and is left out.
+      ids.add(id);
+      renumbering.rewriteEvent(line);
+      sink.event(decoder.readEvent(line, type, position, t));
+    }
   }
 }

@@ -8,10 +8,13 @@ public interface TraceSink {
   /** The first line. */
   default void header(Header header) {}
 
+  /** Follows the header of a file. The reader extends the translation with each event. */
+  default void storedIds(StoredIds ids) {}
+
   /** A choice; all choices come before the first event. */
   default void choice(Choice choice) {}
 
-  /** An event; ids rise strictly. */
+  /** An event; its id is the number of events before it. */
   default void event(TraceEvent event) {}
 
   /** A finding; all findings come after the last event. */

@@ -102,7 +102,7 @@ public final class TruncatedTrace {
    */
   private static Finding moveToKeptEvent(
       Finding finding, List<TraceEvent> kept, RunIndex wholeRun) {
-    int lastKeptId = lastId(kept);
+    int lastKeptId = kept.size() - 1;
     Optional<TraceEvent> droppedEvent =
         wholeRun.event(finding.at()).filter(event -> event.id() > lastKeptId);
     int eventId =
@@ -203,11 +203,10 @@ public final class TruncatedTrace {
     int droppedEvents = omittedEarlier.events() + trace.events().size() - kept.size();
     Header header =
         trace.header().with(new Header.Omitted(maxBytes, hasPlaceholders, droppedEvents));
-    int lastKeptId = lastId(kept);
     List<Finding> findings = new ArrayList<>();
     for (Finding finding : trace.findings()) {
       // This run need not repeat itself, so no kept event can stand in for a dropped one.
-      boolean needsDroppedEvent = eventIds(finding).stream().anyMatch(id -> id > lastKeptId);
+      boolean needsDroppedEvent = eventIds(finding).stream().anyMatch(id -> id >= kept.size());
       findings.add(needsDroppedEvent ? withoutEventIds(finding) : finding);
     }
     return new Trace(header, trace.choices(), kept, findings);
@@ -293,9 +292,5 @@ public final class TruncatedTrace {
         || event instanceof TraceEvent.Reply
         || event instanceof TraceEvent.Log
         || (event instanceof TraceEvent.Disk disk && disk.op() != TraceEvent.DiskOp.SYNCED);
-  }
-
-  private static int lastId(List<TraceEvent> events) {
-    return events.isEmpty() ? TraceEvent.NONE : events.get(events.size() - 1).id();
   }
 }

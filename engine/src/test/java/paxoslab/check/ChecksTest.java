@@ -21,10 +21,10 @@ class ChecksTest {
     Header header = TraceBuilder.peers(3).trace().header();
     List<TraceEvent> events =
         List.of(
-            new TraceEvent.Deliver(5, 0, 0, 0, 1, 3),
-            new TraceEvent.DeliverReply(6, 0, 0, 1, 0, 4),
-            new TraceEvent.Drop(7, 0, 2, TraceEvent.Why.LOSS),
-            new TraceEvent.Duplicate(8, 0, 2));
+            new TraceEvent.Deliver(0, 0, 0, 0, 1, TraceEvent.NONE),
+            new TraceEvent.DeliverReply(1, 0, 0, 1, 0, TraceEvent.NONE),
+            new TraceEvent.Drop(2, 0, TraceEvent.NONE, TraceEvent.Why.LOSS),
+            new TraceEvent.Duplicate(3, 0, TraceEvent.NONE));
     assertThat(Checks.run(new Trace(header, List.of(), events, List.of()))).isEmpty();
   }
 

@@ -218,9 +218,10 @@ class LawTest {
     Entry latest = new Entry(2, "new");
     Value before = Encoder.encode(new Log(List.of(old)));
     Value after = Encoder.encode(new Log(List.of(latest)));
-    run.prepare(0, 1, 5);
+    // The two timers reserve ids for the writes.
+    run.tick(1).tick(1).prepare(0, 1, 5);
     List<TraceEvent> events = new ArrayList<>(run.trace().events());
-    events.add(0, new TraceEvent.Disk(-2, 0, 1, DiskOp.WRITE, "log", before, 0, null));
+    events.set(0, new TraceEvent.Disk(0, 0, 1, DiskOp.WRITE, "log", before, TraceEvent.NONE, null));
     Law keepsOld =
         Law.of("keeps-old", "It goes.")
             .answers(
@@ -231,7 +232,7 @@ class LawTest {
                   }
                 });
     assertThat(findings(events, keepsOld)).hasSize(1);
-    events.add(1, new TraceEvent.Disk(-1, 0, 1, DiskOp.WRITE, "log", after, 0, null));
+    events.set(1, new TraceEvent.Disk(1, 0, 1, DiskOp.WRITE, "log", after, TraceEvent.NONE, null));
     assertThat(findings(events, keepsOld)).isEmpty();
   }
 

@@ -71,7 +71,8 @@ class TraceFormatDocTest {
     Set<String> kinds = new LinkedHashSet<>();
     for (List<String> block : blocks.subList(1, blocks.size())) {
       for (String line : block) {
-        assertThat(again(header + line + "\n")).isEqualTo(header + line + "\n");
+        String text = header + eventsBefore(parse(line)) + line + "\n";
+        assertThat(again(text)).isEqualTo(text);
         kinds.add(parse(line).get("kind").getAsString());
       }
     }
@@ -94,6 +95,16 @@ class TraceFormatDocTest {
   @Test
   void shivizPatternIsTheCode() {
     assertThat(section("## ShiViz")).contains(ShivizLog.PATTERN);
+  }
+
+  /** Fills the gap before an example, so that the reader keeps its id. */
+  private static String eventsBefore(JsonObject example) {
+    StringBuilder events = new StringBuilder();
+    int count = example.has("id") ? example.get("id").getAsInt() : 0;
+    for (int id = 0; id < count; id++) {
+      events.append(LineEncoder.full().event(new TraceEvent.Heal(id, 0))).append('\n');
+    }
+    return events.toString();
   }
 
   private static String again(String text) throws IOException {

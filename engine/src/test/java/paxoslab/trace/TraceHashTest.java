@@ -142,7 +142,6 @@ class TraceHashTest {
     PrepareReply reply = new PrepareReply(true, 5, -1, null);
     return List.of(
         new TraceEvent.Send(1, 0, 7, 0, 1, msg, 0, null),
-        new TraceEvent.Send(2, 0, 7, 0, 1, msg, 0, null),
         new TraceEvent.Send(1, 1, 7, 0, 1, msg, 0, null),
         new TraceEvent.Send(1, 0, 8, 0, 1, msg, 0, null),
         new TraceEvent.Send(1, 0, 7, 2, 1, msg, 0, null),

@@ -121,14 +121,14 @@ class TraceRoundTripTest {
             + "\"seq\":1,"
             + "\"op\":\"start\",\"cause\":null,\"kind\":\"call\",\"t\":0,"
             + "\"z\":{\"a\":{}},\"peer\":0,"
-            + "\"id\":3}";
+            + "\"id\":0}";
     Files.writeString(dir.resolve("t.jsonl"), header + "\r\n\r\n" + call + "\r\n\n");
 
     Trace trace = TraceReader.read(dir.resolve("t.jsonl")).trace();
 
     assertThat(trace.header().solution()).isNull();
     assertThat(trace.events())
-        .containsExactly(new TraceEvent.Start(3, 0, 0, 1, new Value.Constant("Color", "RED")));
+        .containsExactly(new TraceEvent.Start(0, 0, 0, 1, new Value.Constant("Color", "RED")));
   }
 
   private static String number(Object boxed) {

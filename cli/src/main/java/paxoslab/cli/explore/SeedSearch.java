@@ -52,6 +52,7 @@ final class SeedSearch {
       showProgress(runs, progress);
       SeedRun run = runner.run(test, firstSeed + runs++);
       run.trace().events().forEach(statistics::record);
+      run.keptEvents().forEach(statistics::record);
       if (run.trace().findings().stream().anyMatch(SeedSearch::isUndecided)) {
         uncheckedRuns++;
       }

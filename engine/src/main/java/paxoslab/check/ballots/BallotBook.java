@@ -14,6 +14,7 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
 import paxoslab.trace.Header;
+import paxoslab.trace.PartialRunIndex;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
@@ -50,11 +51,11 @@ public final class BallotBook {
   private final Header header;
   private final int peers;
 
-  /** All events so far. */
+  /** The events that it has seen, which may be only those of one replica group. */
   public final List<TraceEvent> events = new ArrayList<>();
 
   /** The fate of each message so far. */
-  public final RunIndex run = new RunIndex(events);
+  public final RunIndex run = new PartialRunIndex(events);
 
   private final TreeMap<Integer, InstanceRecord> instances = new TreeMap<>();
 

@@ -14,6 +14,7 @@ import paxoslab.trace.Facts.Budget;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Step;
 import paxoslab.trace.Header;
+import paxoslab.trace.PartialRunIndex;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
@@ -92,7 +93,7 @@ final class ExtraProposals {
 
   /** The delivered requests that a client sent to a further server in the same step. */
   private static List<Send> parallelCopies(List<TraceEvent> period) {
-    RunIndex index = new RunIndex(period);
+    RunIndex index = new PartialRunIndex(period);
     Map<List<Object>, Integer> firstReceivers = new HashMap<>();
     List<Send> copies = new ArrayList<>();
     for (TraceEvent event : period) {

@@ -84,7 +84,7 @@ public final class Spending {
     this.index = new RunIndex(events);
     this.resource = resource;
     this.counted = List.copyOf(counted);
-    int first = counted.isEmpty() ? events.size() : index.positionAtOrBefore(counted.get(0).id());
+    int first = counted.isEmpty() ? events.size() : counted.getFirst().id();
     // A proposal precedes its first call, at the same virtual time.
     while (first > 0
         && first < events.size()

@@ -34,9 +34,8 @@ public record EventRange(int from, int until) {
    * @throws IllegalArgumentException if the range is empty
    */
   Excerpt excerpt(Timeline timeline, int maxEvents, int focusId) {
-    int first = from == TraceEvent.NONE ? 0 : timeline.run().positionAtOrBefore(from - 1) + 1;
-    int end =
-        until == TraceEvent.NONE ? timeline.size() : timeline.run().positionAtOrBefore(until) + 1;
+    int first = Math.max(0, from);
+    int end = until == TraceEvent.NONE ? timeline.size() : Math.min(until, timeline.size() - 1) + 1;
     if (first >= end) {
       String requested =
           "from " + idOrDefault(from, "the first") + " until " + idOrDefault(until, "the last");

@@ -193,7 +193,7 @@ public final class Timeline {
 
   /** The index of the last event whose id is not above {@code id}; 0 if there is none. */
   public int indexAtOrBefore(int id) {
-    return Math.max(0, lookUp.positionAtOrBefore(id));
+    return Math.max(0, Math.min(id, size() - 1));
   }
 
   /** The index of the event that caused another one, or -1. */

@@ -127,11 +127,7 @@ final class StepOrderAudit {
             shownByVoter.remove(
                 List.<Object>of(send.from(), new PrepareArgs(accept.seq(), accept.n())));
         boolean matters =
-            trace.findings().isEmpty()
-                || steps
-                    .get(steps.size() - 1)
-                    .events()
-                    .contains(lookUp.positionAtOrBefore(send.id()));
+            trace.findings().isEmpty() || steps.get(steps.size() - 1).events().contains(send.id());
         if (matters && voters != null && voters.containsValue(false)) {
           problems.add("majority: promises are missing before " + caption(stepOf.get(send.id())));
         }

@@ -66,7 +66,10 @@ class MermaidExporterTest {
   @Test
   void charactersThatWouldEndAMermaidLineAreEscaped() {
     Trace run = Samples.brokenPromise();
-    TraceEvent note = new TraceEvent.Caption(1_000, 9_000_000, "a;b #1 <i>\nn0->>n1: forged");
+
+    TraceEvent note =
+        new TraceEvent.Caption(run.events().size(), 9_000_000, "a;b #1 <i>\nn0->>n1: forged");
+
     List<TraceEvent> events = new java.util.ArrayList<>(run.events());
     events.add(note);
     assertThat(lines(new Trace(run.header(), List.of(), events, List.of())))

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.config.ProjectRoot;
+import paxoslab.trace.EditedTraceFile;
 import paxoslab.trace.NetworkCut;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -23,7 +26,6 @@ import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.sample.LongSample;
-import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.wire.Value;
 
@@ -143,27 +145,16 @@ class TimelineTest {
             broken.header(),
             List.of(),
             List.of(
-                new TraceEvent.Deliver(4, 0, 9, 0, 1, 77),
-                new TraceEvent.Reply(6, 0, 9, 1, 0, new PrepareReply(true, 3, -1, null), 77, null),
-                new TraceEvent.Drop(9, 0, 78, TraceEvent.Why.LOSS)),
+                new TraceEvent.Deliver(0, 0, 9, 0, 1, TraceEvent.NONE),
+                new TraceEvent.Reply(
+                    1, 0, 9, 1, 0, new PrepareReply(true, 3, -1, null), TraceEvent.NONE, null),
+                new TraceEvent.Drop(2, 0, TraceEvent.NONE, TraceEvent.Why.LOSS)),
             List.of());
 
     Timeline timeline = new Timeline(trace);
     assertThat(timeline.arrows()).hasSize(1);
     assertThat(timeline.lane(2)).isEqualTo(TraceEvent.NONE);
     assertThat(Acceptors.of(timeline).at(2, 0, 1)).isEqualTo(AcceptorState.UNKNOWN);
-  }
-
-  @Test
-  void idsNeedNotBeIndexes() {
-    Trace sample = Samples.healthy();
-    Trace tail = new Trace(sample.header(), List.of(), sample.events().subList(10, 20), List.of());
-
-    Timeline timeline = new Timeline(tail);
-    assertThat(timeline.indexOf(12)).isEqualTo(2);
-    assertThat(timeline.indexOf(2)).isEqualTo(-1);
-    assertThat(timeline.indexAtOrBefore(500)).isEqualTo(9);
-    assertThat(timeline.indexAtOrBefore(2)).isZero();
   }
 
   @ParameterizedTest
@@ -174,12 +165,15 @@ class TimelineTest {
         "labs/raft/gallery/figure-8b-early-commit",
         "labs/raft/gallery/forgotten-vote"
       })
-  void aRunWhoseBeginningWasCutOffCanBeWatched(String name) throws IOException {
+  void aRunWhoseBeginningWasCutOffCanBeWatched(String name, @TempDir Path folder)
+      throws IOException {
     Trace whole = TraceFile.open(ProjectRoot.ofProcess().resolve(name + ".jsonl")).trace();
     List<TraceEvent> all = whole.events();
     for (int from = 1; from < all.size(); from += 1 + all.size() / 20) {
-      List<TraceEvent> rest = all.subList(from, all.size());
-      Timeline run = new Timeline(new Trace(whole.header(), List.of(), rest, whole.findings()));
+      int first = from;
+      Path file =
+          EditedTraceFile.write(folder.resolve("run.jsonl"), whole, event -> event.id() >= first);
+      Timeline run = new Timeline(TraceFile.open(file).trace());
       int end = run.size() - 1;
       EventSelection.of(run).forWholeRun();
       for (int lane : run.peerLanes()) {

@@ -2,6 +2,8 @@ package paxoslab.visualizer.playback.file;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareArgs;
@@ -27,14 +29,18 @@ class EventAnchorsTest {
   private static EventAnchors exchange(int first) {
     String line = "Peer.java:" + (first + 1);
     int rpc = first;
-    List<TraceEvent> events =
-        List.of(
-            new TraceEvent.Timer(first, first, 0, TraceEvent.NONE),
-            new TraceEvent.Send(first + 1, first, rpc, 0, 1, new PrepareArgs(0, 3), first, line),
-            new TraceEvent.Deliver(first + 2, first, rpc, 0, 1, first + 1),
-            new TraceEvent.Reply(
-                first + 3, first, rpc, 1, 0, new PrepareReply(true, 3, -1, null), first + 2, line),
-            new TraceEvent.DeliverReply(first + 4, first, rpc, 1, 0, first + 3));
+    List<TraceEvent> events = new ArrayList<>();
+    while (events.size() < first) {
+      events.add(new TraceEvent.Heal(events.size(), 0));
+    }
+    Collections.addAll(
+        events,
+        new TraceEvent.Timer(first, first, 0, TraceEvent.NONE),
+        new TraceEvent.Send(first + 1, first, rpc, 0, 1, new PrepareArgs(0, 3), first, line),
+        new TraceEvent.Deliver(first + 2, first, rpc, 0, 1, first + 1),
+        new TraceEvent.Reply(
+            first + 3, first, rpc, 1, 0, new PrepareReply(true, 3, -1, null), first + 2, line),
+        new TraceEvent.DeliverReply(first + 4, first, rpc, 1, 0, first + 3));
     return new EventAnchors(new Trace(Samples.healthy().header(), List.of(), events, List.of()));
   }
 }
