@@ -34,7 +34,6 @@ import paxoslab.cli.run.FaultsCommand;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.host.CarrierPool;
-import paxoslab.lab.InstalledLab;
 import paxoslab.os.JvmArguments;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
@@ -193,7 +192,7 @@ final class BenchCommand extends LabCommand {
   private List<Figure> watch() throws IOException, InterruptedException {
     List<Figure> figures = new ArrayList<>();
     for (String name : List.of("A", "raft")) {
-      InstalledLab lab = Assignment.of(name, root()).lab();
+      Assignment lab = Assignment.of(name, root());
       String bug = FaultsCommand.known(lab, root()).get(0).name();
       Path solution = FaultsCommand.written(bug, lab, surroundings());
       List<String> program = WorkerCommands.javaCommand(surroundings(), "-Xmx1g");

@@ -149,8 +149,7 @@ final class CourseLessons {
   }
 
   private boolean isBegun(Assignment lab) {
-    return new AttemptDetector(lab.name(), lab.lab())
-        .isBegunIn(root.resolve(SolutionFinder.SKELETON_SOURCES));
+    return new AttemptDetector(lab).isBegunIn(root.resolve(SolutionFinder.SKELETON_SOURCES));
   }
 
   /** Part A stands for all parts of Paxos, because they share a solution. */

@@ -47,7 +47,6 @@ import paxoslab.runner.jupiter.LessonListener;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SolutionName;
-import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -147,14 +146,14 @@ public final class MavenReport implements LessonListener {
 
   @Override
   public String defaultSolution() {
-    String solution = DefaultSolution.choose(Assignment.of(Part.A), root);
+    String solution = DefaultSolution.choose(Part.A, root);
     boolean needsDisk = System.getProperty("lab.part", "").equals(Part.D.name());
     return needsDisk && !solution.equals(DefaultSolution.STUB) ? SolutionFinder.DURABLE : solution;
   }
 
   @Override
   public boolean gradesStoreOnReference() {
-    return GradedBase.of(Assignment.of(Part.B), course, root)
+    return GradedBase.of(Part.B, course, root)
         .filter(graded -> graded.isHandedOut() && graded.base() == Base.REFERENCE)
         .isPresent();
   }

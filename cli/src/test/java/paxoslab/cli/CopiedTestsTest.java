@@ -59,7 +59,7 @@ class CopiedTestsTest {
     List<LessonMethod> copies = OwnLessons.load(root);
 
     assertThat(copies).hasSameSizeAs(originals).allMatch(LessonMethod::isOwn);
-    assertThat(copies).extracting(LessonMethod::lab).containsOnly(lab.lab());
+    assertThat(copies).extracting(LessonMethod::lab).containsOnly(originals.getFirst().lab());
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(lab.solution("reference", PROJECT), pool);
       for (int i = 0; i < (TestLevel.NIGHTLY ? copies.size() : 1); i++) {

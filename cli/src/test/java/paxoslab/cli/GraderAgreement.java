@@ -99,7 +99,7 @@ abstract class GraderAgreement {
             .safety(
                 CourseFile.ofProject(PROJECT)
                     .rubricOf(labName)
-                    .forLab(Assignment.of(labName, PROJECT).lab()))
+                    .forLab(Assignment.of(labName, PROJECT)))
             .isUnsafe());
   }
 

@@ -13,10 +13,11 @@ import org.junit.jupiter.params.provider.Arguments;
 import paxoslab.cli.run.FaultsCommand;
 import paxoslab.faults.FaultTrial;
 import paxoslab.store.Assignment;
+import paxoslab.store.Part;
 
 class GraderAgreementOnPaxosTest extends GraderAgreement {
   static Stream<Arguments> seededBugs() {
-    return FaultsCommand.known(null, PROJECT).stream().map(bug -> caseOf(bug.part(), bug));
+    return FaultsCommand.known(Part.A, PROJECT).stream().map(bug -> caseOf(bug.part(), bug));
   }
 
   @Test

@@ -44,6 +44,7 @@ import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.RunOptions;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.util.files.Folders;
 
 /** A buggy solution gets the same points and safety verdict, however and whenever tests are run. */
@@ -155,10 +156,10 @@ class OneScoreTest {
   }
 
   private static List<FaultFile> seededBugs(String name) {
-    InstalledLab lab = Assignment.of(name, PROJECT).lab();
+    Assignment lab = Assignment.of(name, PROJECT);
     return FaultsCommand.known(lab, PROJECT).stream()
         .filter(bug -> bug.lesson() != null)
-        .filter(bug -> lab != null || bug.part().equals(name))
+        .filter(bug -> lab instanceof LabAssignment || bug.part().equals(name))
         .toList();
   }
 
@@ -174,10 +175,7 @@ class OneScoreTest {
     List<String> ids = new ArrayList<>(lab.lessons().stream().map(LessonMethod::id).toList());
     Collections.shuffle(ids, random);
     Collections.swap(ids, 0, ids.indexOf(bug.lesson()));
-    Map<String, String> correct =
-        lab.lab() == null
-            ? FaultTrial.student(lab.sources("reference", PROJECT).files())
-            : lab.lab().referenceInStudentPackage(PROJECT).files();
+    Map<String, String> correct = lab.referenceInStudentPackage(PROJECT).files();
 
     assertOneScore(name, bug.apply(correct), ids.subList(0, TestLevel.NIGHTLY ? 6 : 3));
   }
@@ -214,8 +212,8 @@ class OneScoreTest {
   /** A course of one lab with only these tests, and without secret seeds. */
   private void writeCourse(String name, List<String> ids) throws IOException {
     Assignment lab = Assignment.of(name, PROJECT);
-    if (lab.lab() != null) {
-      for (Path file : Folders.files(lab.lab().folder())) {
+    if (lab instanceof LabAssignment(InstalledLab installed)) {
+      for (Path file : Folders.files(installed.folder())) {
         Path copy = root.resolve(PROJECT.relativize(file));
         Files.createDirectories(copy.getParent());
         Files.copy(file, copy);
@@ -264,8 +262,7 @@ class OneScoreTest {
     return new Score(
         points,
         result
-            .safety(
-                CourseFile.ofProject(root).rubricOf(name).forLab(Assignment.of(name, root).lab()))
+            .safety(CourseFile.ofProject(root).rubricOf(name).forLab(Assignment.of(name, root)))
             .isUnsafe());
   }
 }

@@ -15,9 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.cli.common.Lab;
 import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultTrial;
+import paxoslab.lab.Labs;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.util.files.Folders;
 
 /** An error in one part's code stops only the parts that need its file, in every command. */
@@ -90,7 +92,7 @@ class UnfinishedPartTest {
   @Test
   void partDAndALabOnPaxosDoNotNeedTheStore() throws IOException {
     String folder = solutionWith(CLIENT, "class {");
-    Assignment shards = Assignment.of("shards", PROJECT);
+    LabAssignment shards = new LabAssignment(Labs.find("shards", PROJECT));
     new Lab(root)
         .solution(folder + "/shards", shards.lab().referenceInStudentPackage(PROJECT).files());
 

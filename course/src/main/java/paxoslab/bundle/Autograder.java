@@ -16,6 +16,9 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.LabKit;
 import paxoslab.solution.ReferencePeers;
+import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
+import paxoslab.store.Part;
 import paxoslab.util.Resources;
 
 /**
@@ -102,19 +105,28 @@ public record Autograder(SortedMap<String, byte[]> files) {
   /**
    * This autograder plus the reference solution of the consensus protocol that a lab's servers run
    * on, as class files without sources.
-   *
-   * @param lab null for part B of the Paxos lab
    */
-  public Autograder withReferenceBase(@Nullable InstalledLab lab, Path root) {
-    InstalledLab baseLab = lab == null ? null : lab.baseLab();
-    Map<String, byte[]> classes =
-        baseLab == null
-            ? ReferencePeers.compilePaxos(root, lab != null && !lab.durableServers().isEmpty())
-            : ReferencePeers.compileLab(baseLab.sourcesAsBase(InstalledLab.REFERENCE, root));
+  public Autograder withReferenceBase(Assignment assignment, Path root) {
+    return switch (assignment) {
+      case Part _ -> withJar(LabKit.PAXOS, ReferencePeers.compilePaxos(root, /* durable= */ false));
+      case LabAssignment(InstalledLab lab) -> withReferenceBase(lab, root);
+    };
+  }
+
+  private Autograder withReferenceBase(InstalledLab lab, Path root) {
+    InstalledLab baseLab = lab.baseLab();
+    if (baseLab == null) {
+      return withJar(
+          LabKit.PAXOS, ReferencePeers.compilePaxos(root, !lab.durableServers().isEmpty()));
+    }
+    return withJar(
+        baseLab.kit(),
+        ReferencePeers.compileLab(baseLab.sourcesAsBase(InstalledLab.REFERENCE, root)));
+  }
+
+  private Autograder withJar(LabKit base, Map<String, byte[]> classes) {
     Autograder extended = new Autograder(new TreeMap<>(files));
-    extended.files.put(
-        ReferencePeers.jar(baseLab == null ? LabKit.PAXOS : baseLab.kit()),
-        ZipFile.ofClasses(classes));
+    extended.files.put(ReferencePeers.jar(base), ZipFile.ofClasses(classes));
     return extended;
   }
 

@@ -9,14 +9,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import paxoslab.intake.LeftOut;
 import paxoslab.intake.SubmissionLimits;
+import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
-import paxoslab.lab.Labs;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
+import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
+import paxoslab.store.Part;
 
 /**
  * A student's submission: the sources that will be graded with their lengths, and nothing else.
@@ -38,22 +41,26 @@ public record SubmissionArchive(
   /**
    * Reads, checks and packs a solution.
    *
-   * @param lab its name; "" for Paxos
    * @param scope the code that is checked; the zip holds every file regardless
    */
-  public static SubmissionArchive of(String lab, String spec, SourceScope scope, Path root) {
-    return of(lab, spec, Labs.sources(lab, spec, root).scopedTo(scope), root);
+  public static SubmissionArchive of(
+      Assignment assignment, String spec, SourceScope scope, Path root) {
+    return of(assignment, spec, assignment.sources(spec, root).scopedTo(scope), root);
   }
 
-  /** The same without the protocol that the lab builds on. */
-  public static SubmissionArchive withoutBase(InstalledLab lab, String spec, Path root) {
-    return of(
-        lab.name(), spec, lab.sourcesWithoutBase(spec, root).scopedTo(SourceScope.SERVICE), root);
+  /** The same without the protocol that the assignment builds on. */
+  public static SubmissionArchive withoutBase(Assignment assignment, String spec, Path root) {
+    Sources service = assignment.sourcesWithoutPeers(spec, root).scopedTo(SourceScope.SERVICE);
+    return of(assignment, spec, service, root);
   }
 
-  private static SubmissionArchive of(String lab, String spec, Sources sources, Path root) {
+  private static SubmissionArchive of(
+      Assignment assignment, String spec, Sources sources, Path root) {
     String wanted =
-        lab.isEmpty() ? SolutionCompiler.STUDENT_PACKAGE : Labs.find(lab, root).studentPackage();
+        switch (assignment) {
+          case Part _ -> SolutionCompiler.STUDENT_PACKAGE;
+          case LabAssignment(InstalledLab lab) -> lab.studentPackage();
+        };
     if (!sources.packageName().equals(wanted)) {
       throw new SolutionException(spec + ": a submission belongs to package " + wanted);
     }
@@ -63,8 +70,8 @@ public record SubmissionArchive(
       solution.refusals().forEach(refusal -> refusals.append("\n  ").append(refusal));
       throw new SolutionException(refusals.toString());
     }
-    InstalledLab below = lab.isEmpty() ? null : Labs.find(lab, root).baseLab();
-    return pack(sources, solution, below == null ? "part A" : below.name());
+    ConsensusProtocol base = assignment.baseProtocol();
+    return pack(sources, solution, base.isPaxos() ? Part.A.label() : base.name());
   }
 
   /** Packs it; {@code base} is the lab on which its servers stand, if they do on any. */

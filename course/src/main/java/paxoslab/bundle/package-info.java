@@ -7,7 +7,7 @@
  *
  * <p>Imports {@code bundle.source}, {@code faults}, {@code intake}, {@code junit}, {@code lab},
  * {@code os}, {@code rules}, {@code runner}, {@code solution}, {@code solution.bytecode}, {@code
- * trace}, {@code util.files}.
+ * store}, {@code trace}, {@code util.files}.
  *
  * <pre>{@code
  * Path toolkit = root.resolve("target/lab/javafx");

@@ -18,6 +18,7 @@ import paxoslab.course.versions.InspectedSubmission;
 import paxoslab.course.versions.SubmissionId;
 import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
+import paxoslab.store.Part;
 
 /**
  * One lab of a {@link Course}, with the folder and settings for grading it.
@@ -65,7 +66,7 @@ public record CourseLab(
   }
 
   public String title() {
-    return (assignment.lab() == null ? "Part " : "Lab ") + name();
+    return assignment.capitalizedLabel();
   }
 
   /** The names that the lab's column in Canvas may have. A stage's isn't named after its lab. */
@@ -75,7 +76,7 @@ public record CourseLab(
       names.add(rubric.assignment());
     }
     if (names.isEmpty() || !isGradedAlone() || rubric.stages().isEmpty()) {
-      names.addAll(assignment.lab() == null ? List.of(title(), name()) : List.of(name()));
+      names.addAll(assignment instanceof Part ? List.of(title(), name()) : List.of(name()));
     }
     return names;
   }
@@ -96,7 +97,7 @@ public record CourseLab(
   }
 
   AttemptDetector detector() {
-    return new AttemptDetector(name(), assignment.lab());
+    return new AttemptDetector(assignment);
   }
 
   SavedGradingInputs savedInputs() {

@@ -21,6 +21,7 @@ import paxoslab.course.versions.AttemptDetector;
 import paxoslab.course.versions.Delivery;
 import paxoslab.course.versions.SubmissionOrigin;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 
 /**
  * The submissions that the user named on the command line. {@link #grade} takes them through the
@@ -93,7 +94,7 @@ public record SubmittedFiles(
 
   private static void reportSkippedParts(GradingPipeline pipeline, Map<String, Path> pathsByName) {
     for (Assignment part : pipeline.course.skippedParts()) {
-      AttemptDetector detector = new AttemptDetector(part.name(), part.lab());
+      AttemptDetector detector = new AttemptDetector(part);
       List<String> names =
           pathsByName.entrySet().stream()
               .filter(submission -> detector.isBegunIn(submission.getValue()))
@@ -121,8 +122,7 @@ public record SubmittedFiles(
     Course course = pipeline.course;
     PipelineListener listener = pipeline.listener;
     List<String> mainClasses =
-        course.labs().stream()
-            .flatMap(lab -> Stream.ofNullable(lab.assignment().lab()))
+        LabAssignment.labsAmong(course.labs().stream().map(CourseLab::assignment).toList()).stream()
             .map(lab -> lab.kit().roles().get(0).simpleName())
             .toList();
     CanvasUploaders uploaders = canvasUploaders(pipeline);

@@ -12,6 +12,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.course.versions.AttemptDetector;
 import paxoslab.rules.RuleEntry;
 import paxoslab.runner.LessonMethod;
+import paxoslab.store.LabAssignment;
 
 /** In the lab on snapshots, students extend their classes from the Raft lab. */
 class ContinuationTest {
@@ -37,7 +38,7 @@ class ContinuationTest {
 
   @Test
   void finishedRaftDoesNotCountAsAnAttemptAtSnapshots() {
-    AttemptDetector held = new AttemptDetector("snapshots", snapshots);
+    AttemptDetector held = new AttemptDetector(new LabAssignment(snapshots));
     assertThat(held.isBegunIn(ROOT.resolve("engine/src/test/labs/raft/tasks"))).isFalse();
     assertThat(held.isBegunIn(ROOT.resolve("engine/src/test/labs/snapshots/tasks"))).isTrue();
   }

@@ -22,6 +22,7 @@ import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 
 /**
@@ -82,20 +83,22 @@ final class MutatedSolution {
   }
 
   static MutatedSolution reference(Assignment assignment, Path root) {
-    Sources sources = referenceSources(assignment, root);
+    Sources sources = assignment.referenceInStudentPackage(root);
     Map<String, String> filesToMutate = new TreeMap<>(sources.files());
-    InstalledLab lab = assignment.lab();
-    Map<String, String> inheritedFiles = Map.of();
-    if (lab == null) {
+    if (assignment instanceof Part part) {
       // Parts A and B share a folder. Part B mutates only the store, and the others only the peer.
-      boolean mutatesStore = assignment.part() == Part.B;
+      boolean mutatesStore = part == Part.B;
       filesToMutate.keySet().removeIf(file -> file.matches(PART_B_FILES) != mutatesStore);
-      if (assignment.part() == Part.D) {
-        inheritedFiles = referenceSources(Assignment.of(Part.A), root).files();
-      }
-    } else if (continuesEarlierLab(lab)) {
-      inheritedFiles = readJavaFiles(lab.originFolder().resolve(InstalledLab.REFERENCE));
     }
+    Map<String, String> inheritedFiles =
+        switch (assignment) {
+          case Part.A, Part.B -> Map.of();
+          case Part.D -> Part.A.referenceInStudentPackage(root).files();
+          case LabAssignment(InstalledLab lab) ->
+              continuesEarlierLab(lab)
+                  ? readJavaFiles(lab.originFolder().resolve(InstalledLab.REFERENCE))
+                  : Map.of();
+        };
     return new MutatedSolution(assignment, sources, filesToMutate, inheritedFiles);
   }
 
@@ -105,13 +108,20 @@ final class MutatedSolution {
 
   /** A solution in another style, from the project's tests; empty if the lab has none. */
   static Optional<MutatedSolution> otherStyle(Assignment assignment, Path root) {
+    return switch (assignment) {
+      case Part part -> Optional.of(otherStyleOfPart(part, root));
+      case LabAssignment lab -> otherStyleOfLab(lab, root);
+    };
+  }
+
+  private static MutatedSolution otherStyleOfPart(Part part, Path root) {
+    Map<String, String> inheritedFiles =
+        part == Part.D ? readJavaFiles(root.resolve(BEFORE_PART_D)) : Map.of();
+    return inFolder(part, root.resolve(STYLES_OF_PAXOS.get(part)), inheritedFiles, root);
+  }
+
+  private static Optional<MutatedSolution> otherStyleOfLab(LabAssignment assignment, Path root) {
     InstalledLab lab = assignment.lab();
-    if (lab == null) {
-      Path folder = root.resolve(STYLES_OF_PAXOS.get(assignment.part()));
-      Map<String, String> inheritedFiles =
-          assignment.part() == Part.D ? readJavaFiles(root.resolve(BEFORE_PART_D)) : Map.of();
-      return Optional.of(inFolder(assignment, folder, inheritedFiles, root));
-    }
     Path styles = root.resolve(STYLES_OF_LABS);
     // Use the first style that has sources. It continues the earlier lab's style of the same name.
     for (Path folder : listSorted(styles.resolve(lab.name()))) {
@@ -131,9 +141,9 @@ final class MutatedSolution {
    */
   private static MutatedSolution inFolder(
       Assignment assignment, Path folder, Map<String, String> inheritedFiles, Path root) {
-    Sources reference = referenceSources(assignment, root);
+    Sources reference = assignment.referenceInStudentPackage(root);
     Map<String, String> filesToMutate = readJavaFiles(folder);
-    boolean isCompleteSolution = assignment.lab() == null && assignment.part() != Part.B;
+    boolean isCompleteSolution = !assignment.hasClients();
     Map<String, String> files = new TreeMap<>(isCompleteSolution ? Map.of() : reference.files());
     files.putAll(filesToMutate);
     return new MutatedSolution(
@@ -141,18 +151,6 @@ final class MutatedSolution {
         reference.with(folder.getFileName().toString(), files),
         filesToMutate,
         inheritedFiles);
-  }
-
-  /** The reference's sources, moved into the students' package. */
-  private static Sources referenceSources(Assignment assignment, Path root) {
-    if (assignment.lab() != null) {
-      return assignment.lab().referenceInStudentPackage(root);
-    }
-    return new Sources(
-        InstalledLab.REFERENCE,
-        SolutionCompiler.STUDENT_PACKAGE,
-        FaultTrial.student(assignment.sources(InstalledLab.REFERENCE, root).files()),
-        List.of());
   }
 
   /** The names of the assignment and the solution, such as {@code raft/reference}. */
@@ -204,8 +202,7 @@ final class MutatedSolution {
   Path write(Map<String, String> files, Path parent, Path root) throws IOException {
     Path folder = Files.createTempDirectory(parent, assignment.name());
     writeAll(files, folder);
-    InstalledLab lab = assignment.lab();
-    if (lab != null && sources.peers() != null) {
+    if (assignment instanceof LabAssignment(InstalledLab lab) && sources.peers() != null) {
       // Add the consensus protocol that the lab builds on: Paxos, or else the lab below. It gets
       // its own folder, because the lab may have files of the same names.
       writeAll(

@@ -109,6 +109,11 @@ public record LabAssignment(InstalledLab lab) implements Assignment {
   }
 
   @Override
+  public Sources referenceInStudentPackage(Path root) {
+    return lab.referenceInStudentPackage(root);
+  }
+
+  @Override
   public Path seededBugFolder(Path root) {
     return lab.seededBugFolder();
   }

@@ -134,11 +134,6 @@ public record LiveCluster(Assignment assignment, int servers) {
     return of(assignment, Integer.valueOf(matchId(id).group(2)));
   }
 
-  @Deprecated
-  public static LiveCluster withId(String id, @Nullable InstalledLab lab) {
-    return withId(id, lab == null ? Part.A : new LabAssignment(lab));
-  }
-
   private static Part partOf(String id) {
     for (Part part : Part.values()) {
       if (part.name().equals(labOf(id))) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import paxoslab.faults.FaultTrial;
 import paxoslab.graded.GradedSuite;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
@@ -15,6 +16,7 @@ import paxoslab.restart.RestartSuite;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
 import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
@@ -117,6 +119,15 @@ public enum Part implements Assignment {
   @Override
   public Sources sourcesWithoutPeers(String spec, Path root) {
     return sources(spec, root);
+  }
+
+  @Override
+  public Sources referenceInStudentPackage(Path root) {
+    return new Sources(
+        InstalledLab.REFERENCE,
+        SolutionCompiler.STUDENT_PACKAGE,
+        FaultTrial.student(sources(InstalledLab.REFERENCE, root).files()),
+        /* leftOut= */ List.of());
   }
 
   @Override

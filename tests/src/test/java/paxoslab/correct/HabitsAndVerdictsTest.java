@@ -116,16 +116,16 @@ class HabitsAndVerdictsTest {
       all.add(new CorrectSolution(lab, BuiltInLabs.reference(lab), REFERENCE_SEEDS));
     }
     for (String style : Styles.names()) {
-      all.add(styleOf(Assignment.of(Part.A), style, paxosFiles("peers/" + style)));
+      all.add(styleOf(Part.A, style, paxosFiles("peers/" + style)));
     }
     for (String style : Styles.durable()) {
-      all.add(styleOf(Assignment.of(Part.D), style, paxosFiles("durable/" + style)));
+      all.add(styleOf(Part.D, style, paxosFiles("durable/" + style)));
     }
     for (String style : CorrectStoresTest.styles()) {
-      all.add(styleOf(Assignment.of(Part.B), style, CorrectStoresTest.sources(style)));
+      all.add(styleOf(Part.B, style, CorrectStoresTest.sources(style)));
     }
     for (Part part : Part.values()) {
-      all.add(new CorrectSolution(Assignment.of(part), Styles.atTheLimits(part), FIRST_SEED));
+      all.add(new CorrectSolution(part, Styles.atTheLimits(part), FIRST_SEED));
     }
     for (String style : LabStyles.names()) {
       InstalledLab lab = LabStyles.labOf(style);

@@ -93,10 +93,10 @@ class ShortenedRunsTest {
   }
 
   private static List<Sources> correctSolutions(Assignment lab) {
-    Part part = lab.part();
-    if (part == null) {
+    if (!(lab instanceof Part part)) {
       return List.of(BuiltInLabs.reference(lab));
-    } else if (part == Part.B) {
+    }
+    if (part == Part.B) {
       return List.of(Styles.atTheLimits(part));
     }
     // A short run may end before a late report arrives, and so never test the late cleanup.

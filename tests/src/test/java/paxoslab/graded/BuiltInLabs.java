@@ -12,6 +12,7 @@ import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 
 /** The parts of Paxos and the other labs, for tests that treat them alike. */
@@ -27,19 +28,14 @@ public final class BuiltInLabs {
   }
 
   public static List<FaultFile> seededBugs(Assignment assignment) {
-    InstalledLab lab = assignment.lab();
-    if (lab != null) {
-      return FaultFile.all(lab.seededBugFolder());
-    }
-    return FaultFile.all(ROOT.resolve("reference-solution/src/faults")).stream()
-        .filter(bug -> bug.part().equals(assignment.name()))
+    return FaultFile.all(assignment.seededBugFolder(ROOT)).stream()
+        .filter(bug -> assignment instanceof LabAssignment || bug.part().equals(assignment.name()))
         .toList();
   }
 
   /** The reference solution in the students' package, so that it can be edited. */
   public static Sources reference(Assignment assignment) {
-    InstalledLab lab = assignment.lab();
-    if (lab != null) {
+    if (assignment instanceof LabAssignment(InstalledLab lab)) {
       return lab.referenceInStudentPackage(ROOT);
     }
     Map<String, String> files = FaultTrial.student(assignment.sources("reference", ROOT).files());

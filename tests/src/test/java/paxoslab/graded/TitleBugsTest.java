@@ -21,7 +21,6 @@ import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.host.CarrierPool;
 import paxoslab.junit.TestLevel;
-import paxoslab.lab.InstalledLab;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
@@ -112,9 +111,7 @@ class TitleBugsTest {
   }
 
   private static Path file(Pair pair) {
-    InstalledLab lab = LAB_BY_TEST.get(pair.test()).lab();
-    Path folder =
-        lab == null ? ROOT.resolve("reference-solution/src/faults") : lab.seededBugFolder();
+    Path folder = LAB_BY_TEST.get(pair.test()).seededBugFolder(ROOT);
     return folder.resolve(pair.bug() + ".fault");
   }
 }

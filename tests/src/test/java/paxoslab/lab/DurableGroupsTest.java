@@ -16,7 +16,6 @@ import paxoslab.runner.SeedRun;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
-import paxoslab.store.Assignment;
 import paxoslab.trace.Finding;
 
 /** Tests a lab whose servers crash and restart, and which runs on the peers of part D. */
@@ -27,7 +26,7 @@ class DurableGroupsTest {
   @Test
   void labWithRestartsUsesTheDurableReferencePeers() {
     InstalledLab lab = Labs.find("shards", ROOT);
-    assertThat(Assignment.compilePeers("reference", lab, ROOT).name()).isEqualTo("durable");
+    assertThat(lab.compileBase("reference", ROOT).name()).isEqualTo("durable");
   }
 
   @Test

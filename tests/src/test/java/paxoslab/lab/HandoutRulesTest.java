@@ -18,6 +18,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultFile;
 import paxoslab.rules.Rules;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 
 /** The table of the handouts' rules names only rules, tests and seeded bugs that exist. */
 @Tag("slow")
@@ -39,12 +40,10 @@ class HandoutRulesTest {
   @MethodSource("labs")
   void eachRowNamesChecksAndBugsThatTheyDetect(String name) throws IOException {
     Assignment assignment = Assignment.of(name, ROOT);
-    InstalledLab lab = assignment.lab();
-    Path faults =
-        lab == null ? ROOT.resolve("reference-solution/src/faults") : lab.seededBugFolder();
+    Path faults = assignment.seededBugFolder(ROOT);
     Set<String> known = new HashSet<>();
     assignment.lessons().forEach(test -> known.add(test.id()));
-    if (lab != null) {
+    if (assignment instanceof LabAssignment(InstalledLab lab)) {
       lab.laws().forEach(rule -> known.add(rule.id()));
     }
 

@@ -17,7 +17,6 @@ import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
-import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 
@@ -81,7 +80,7 @@ class WrongConditionTest {
   }
 
   private static Map<String, String> correct(Part part) {
-    return FaultTrial.student(Assignment.of(part).sources("reference", ROOT).files());
+    return FaultTrial.student(part.sources("reference", ROOT).files());
   }
 
   /** The violation that the report shows for one run of a test. */

@@ -18,7 +18,6 @@ import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
 import paxoslab.solution.Solution;
-import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -58,7 +57,7 @@ final class ReportAccuracy {
         FaultFile.all(root.resolve("reference-solution/src/faults")).stream()
             .filter(fault -> fault.part().equals(part.name()))
             .toList();
-    correct = FaultTrial.student(Assignment.of(part).sources(InstalledLab.REFERENCE, root).files());
+    correct = FaultTrial.student(part.sources(InstalledLab.REFERENCE, root).files());
     lessons = part.lessons();
     trial = new FaultTrial(correct, lessons);
   }

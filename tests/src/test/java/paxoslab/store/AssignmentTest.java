@@ -41,9 +41,9 @@ class AssignmentTest {
 
   @Test
   void referenceSelectsEachPartsOwnSolution() {
-    assertThat(reference(Assignment.of(Part.A))).isEqualTo("reference");
-    assertThat(reference(Assignment.of(Part.B))).isEqualTo("reference");
-    assertThat(reference(Assignment.of(Part.D))).isEqualTo("durable");
+    assertThat(reference(Part.A)).isEqualTo("reference");
+    assertThat(reference(Part.B)).isEqualTo("reference");
+    assertThat(reference(Part.D)).isEqualTo("durable");
   }
 
   @Test
@@ -59,7 +59,7 @@ class AssignmentTest {
 
   @Test
   void aNameSelectsAPartInEitherCaseOrALab() {
-    assertThat(Assignment.of("d", ROOT)).isEqualTo(Assignment.of(Part.D));
+    assertThat(Assignment.of("d", ROOT)).isEqualTo(Part.D);
     assertThat(Assignment.of("B", ROOT).name()).isEqualTo("B");
     assertThat(Assignment.of("counter", ROOT).name()).isEqualTo("counter");
     assertThatThrownBy(() -> Assignment.of("C", ROOT))
@@ -70,12 +70,29 @@ class AssignmentTest {
   @ParameterizedTest
   @EnumSource
   void eachTestOfAPartBelongsToItAndIsFoundFromAnyPart(Part part) {
-    List<LessonMethod> tests = Assignment.of(part).lessons();
+    List<LessonMethod> tests = part.lessons();
     assertThat(tests).isNotEmpty().allMatch(test -> Part.of(test) == part);
 
     LessonMethod last = tests.get(tests.size() - 1);
     String typed = last.id().toLowerCase(Locale.ROOT);
-    assertThat(Assignment.of(Part.A).lesson(typed, ROOT)).contains(last);
+    assertThat(Part.A.lesson(typed, ROOT)).contains(last);
+  }
+
+  @Test
+  void aTestNamesItsAssignment() {
+    for (Assignment assignment : List.of(Part.A, Part.B, Part.D, Assignment.of("counter", ROOT))) {
+      assertThat(assignment.lessons()).allMatch(test -> Assignment.of(test).equals(assignment));
+    }
+  }
+
+  @Test
+  void partsOfPaxosShareASolutionButNotWithALab() {
+    Assignment counter = Assignment.of("counter", ROOT);
+
+    assertThat(Part.B.sharesSolutionWith(Part.D)).isTrue();
+    assertThat(Part.A.sharesSolutionWith(counter)).isFalse();
+    assertThat(Assignment.ofRecordedName(Part.D.recordedName(), ROOT)).isEqualTo(Part.A);
+    assertThat(Assignment.ofRecordedName(counter.recordedName(), ROOT)).isEqualTo(counter);
   }
 
   @Test

@@ -62,7 +62,7 @@ class JudgementTest {
   void violationThatNeedsTheEndOfTheRunIsNotClaimedOfATruncatedOne() {
     // The peer's next event could still be a min() that justifies this status.
     Trace run = TraceBuilder.peers(3).forgotten(0).trace();
-    Assignment paxos = Assignment.of(Part.A);
+    Assignment paxos = Part.A;
 
     assertThat(paxos.checkRun(run, true))
         .extracting(Finding::rule)

@@ -24,10 +24,11 @@ import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.UserError;
 import paxoslab.cli.run.FaultsCommand;
 import paxoslab.course.rubric.TestPoints;
+import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.os.HeldFiles;
 import paxoslab.solution.SolutionException;
-import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 import paxoslab.util.LineWrap;
 import picocli.CommandLine.Command;
@@ -148,13 +149,11 @@ public final class BundleCommand extends ZipCommand {
   private Map<String, byte[]> galleries(List<String> warnings) throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
     for (GalleryRecorder recorder : ServiceLoader.load(GalleryRecorder.class)) {
-      for (Assignment one : CourseFile.ofProject(root()).labs()) {
-        if (one.lab() != null) {
-          String folder = Labs.FOLDER + "/" + one.name() + "/gallery/";
-          recorder
-              .recordOnBase(one.lab(), root(), warnings::add)
-              .forEach((name, content) -> files.put(folder + name, content));
-        }
+      for (InstalledLab one : LabAssignment.labsAmong(CourseFile.ofProject(root()).labs())) {
+        String folder = Labs.FOLDER + "/" + one.name() + "/gallery/";
+        recorder
+            .recordOnBase(one, root(), warnings::add)
+            .forEach((name, content) -> files.put(folder + name, content));
       }
     }
     return files;

@@ -31,6 +31,7 @@ import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 import paxoslab.util.files.Folders;
 
@@ -64,7 +65,7 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
                   () -> new UserError("course.json leaves out every test of " + testedLab.name()));
       Path solution = writeReference(testedLab, root, folder.resolve("solution"));
       List<String> options = new ArrayList<>(List.of("--only", testId, "--seeds", "1"));
-      if (testedLab.lab() != null) {
+      if (testedLab instanceof LabAssignment) {
         options.addAll(List.of("--part", testedLab.name()));
       }
       options.addAll(List.of("--solution", solution.toString(), SandboxPolicy.OPTION));
@@ -82,12 +83,12 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
   private static Path writeReference(Assignment assignment, Path root, Path destination)
       throws IOException {
     // Look the lab up in the staff's tree, because the bundle's copy has no reference solution.
-    InstalledLab lab = Assignment.of(assignment.name(), root).lab();
-    String paxos = assignment.part() == Part.D ? SolutionFinder.DURABLE : InstalledLab.REFERENCE;
     Sources reference =
-        lab == null
-            ? SolutionFinder.sources(paxos, root)
-            : lab.sources(InstalledLab.REFERENCE, root);
+        switch (Assignment.of(assignment.name(), root)) {
+          case Part.A, Part.B -> SolutionFinder.sources(InstalledLab.REFERENCE, root);
+          case Part.D -> SolutionFinder.sources(SolutionFinder.DURABLE, root);
+          case LabAssignment lab -> lab.sources(InstalledLab.REFERENCE, root);
+        };
     for (Sources layer = reference; layer != null; layer = layer.peers()) {
       String referencePackage = layer.packageName();
       String studentPackage =

@@ -9,10 +9,10 @@ import paxoslab.cli.common.CourseExamples;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.LabPrerequisites;
-import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 import paxoslab.util.Phrases;
 
@@ -80,7 +80,7 @@ record CoursePages(String title, BundledCourse course) {
   /** The handout of a course with Paxos: the list of labs, followed by the Paxos handout. */
   String handoutWithPaxos(String paxosHandout) {
     String body = paxosHandout.substring(heading(paxosHandout).length());
-    boolean beginsWithPaxos = isPaxosPart(labs().get(0));
+    boolean beginsWithPaxos = labs().getFirst() instanceof Part;
     return overview()
         + "## "
         + BundledCourse.PAXOS_SECTION
@@ -92,17 +92,13 @@ record CoursePages(String title, BundledCourse course) {
     return course.course().labs();
   }
 
-  private static boolean isPaxosPart(Assignment lab) {
-    return lab.part() != null;
-  }
-
   /**
    * Makes the handout's commands name part A. Otherwise they would apply to the latest lab that the
    * student has begun.
    */
   private String selectPartAInCommands(String handout) {
     // If Paxos is only an ungraded prerequisite, students test it but don't submit it.
-    boolean paxosIsSubmitted = labs().stream().anyMatch(CoursePages::isPaxosPart);
+    boolean paxosIsSubmitted = labs().stream().anyMatch(Part.class::isInstance);
     String withMavenOption =
         UNQUALIFIED_MAVEN_COMMAND.matcher(handout).replaceAll("$0 \"-Dlab.part=A\"");
     return UNQUALIFIED_COMMAND
@@ -157,11 +153,11 @@ record CoursePages(String title, BundledCourse course) {
   private String labList(String handoutReference) {
     StringBuilder list = new StringBuilder("Work through these in this order:\n\n");
     for (Assignment assignment : labs()) {
-      InstalledLab labWithFolder = assignment.lab();
       String item =
-          labWithFolder == null
-              ? paxosPartItem(assignment, handoutReference)
-              : labItem(labWithFolder);
+          switch (assignment) {
+            case Part part -> paxosPartItem(part, handoutReference);
+            case LabAssignment(InstalledLab lab) -> labItem(lab);
+          };
       list.append(labs().indexOf(assignment) + 1)
           .append(". ")
           .append(item)
@@ -201,9 +197,8 @@ record CoursePages(String title, BundledCourse course) {
    * handout assumes that students wrote their own.
    */
   private String referenceNote(Assignment assignment) {
-    InstalledLab lab = assignment.lab();
-    String protocol = ConsensusProtocol.baseOf(lab).title();
-    return Labs.runsOnReferenceBase(lab, course.root().resolve(CourseFile.NAME))
+    String protocol = assignment.baseProtocol().title();
+    return assignment.runsOnReferenceBase(course.root().resolve(CourseFile.NAME))
         ? ".\n   You write no %s: where the handout speaks of yours, the tests use the reference"
             .formatted(protocol)
         : "";
@@ -230,14 +225,14 @@ record CoursePages(String title, BundledCourse course) {
             lab.name());
   }
 
-  private static String paxosPartItem(Assignment part, String handoutReference) {
+  private static String paxosPartItem(Part part, String handoutReference) {
     String pageLink = "Read [its page](docs/student/%s.md)";
-    return switch (String.valueOf(part.part())) {
-          case "A" ->
+    return switch (part) {
+          case A ->
               "**Paxos, part A.** Read %s from \"%s\" on"
                   .formatted(handoutReference, BundledCourse.PAXOS_SECTION);
-          case "B" -> "**Paxos, part B: a key-value store.** " + pageLink.formatted("store");
-          default -> "**Paxos, part D: crash recovery.** " + pageLink.formatted("crashes");
+          case B -> "**Paxos, part B: a key-value store.** " + pageLink.formatted("store");
+          case D -> "**Paxos, part D: crash recovery.** " + pageLink.formatted("crashes");
         }
         + ", and grade your work: `./lab test --part %s`".formatted(part.name());
   }

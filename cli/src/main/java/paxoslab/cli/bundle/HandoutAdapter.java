@@ -49,7 +49,7 @@ record HandoutAdapter(CourseFile course) {
 
   private String withoutOmittedTopics(String text) {
     Set<String> omitted = new HashSet<>(PAXOS_TOPICS);
-    course.includedTests(Assignment.of(Part.A)).forEach(test -> omitted.remove(test.topic()));
+    course.includedTests(Part.A).forEach(test -> omitted.remove(test.topic()));
     return TITLED_ITEM
         .matcher(text)
         .replaceAll(
@@ -90,7 +90,7 @@ record HandoutAdapter(CourseFile course) {
 
   /** Returns a row for each topic of a part, and a row with the totals. */
   private String tableRows(Part part) {
-    LabPoints points = course.points(Assignment.of(part));
+    LabPoints points = course.points(part);
     List<LessonMethod> visible = points.shown().lessons();
     Map<String, List<LessonMethod>> byTopic =
         visible.stream()

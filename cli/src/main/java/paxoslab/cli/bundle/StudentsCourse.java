@@ -30,6 +30,7 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.ReferencePeers;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 
 /**
@@ -84,7 +85,7 @@ public final class StudentsCourse {
     adapter = new HandoutAdapter(course);
     bundled = new BundledCourse(course, root);
     prerequisites = LabPrerequisites.of(course.labs(), root).ungradedLabs();
-    otherLabs = course.labs().stream().map(Assignment::lab).filter(Objects::nonNull).toList();
+    otherLabs = LabAssignment.labsAmong(course.labs());
   }
 
   /**
@@ -208,8 +209,11 @@ public final class StudentsCourse {
    */
   private void addNotesOnBases() {
     for (Assignment lab : course.labs()) {
-      boolean isPaxosPart = lab.lab() == null;
-      String page = isPaxosPart ? PART_B_PAGE : Labs.FOLDER + "/" + lab.name() + "/" + HANDOUT;
+      String page =
+          switch (lab) {
+            case Part _ -> PART_B_PAGE;
+            case LabAssignment _ -> Labs.FOLDER + "/" + lab.name() + "/" + HANDOUT;
+          };
       GradedBase.of(lab, course, root)
           .ifPresent(base -> insertBelowHeading(page, "**" + base.describe(lab) + "**"));
     }
@@ -232,7 +236,7 @@ public final class StudentsCourse {
 
   /** Such a course keeps the standard README, and its handout has no list of labs. */
   private boolean isPlainPaxosCourse() {
-    return otherLabs.isEmpty() && course.labs().get(0).part() == Part.A;
+    return otherLabs.isEmpty() && course.labs().get(0) == Part.A;
   }
 
   private List<String> datesOfLaterParts() {
@@ -287,7 +291,7 @@ public final class StudentsCourse {
 
   /** True if students work on a part of Paxos, whether or not it is graded. */
   private boolean hasPaxos() {
-    return course.labs().stream().anyMatch(lab -> lab.part() != null)
+    return course.labs().stream().anyMatch(Part.class::isInstance)
         || prerequisites.contains(Part.A.name());
   }
 }

@@ -2,8 +2,10 @@ package paxoslab.cli.bundle;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.commons.codec.digest.DigestUtils;
@@ -33,6 +35,7 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -92,45 +95,55 @@ public final class SubmitCommand extends ZipCommand {
   /** The names of the labs and parts whose points {@code --test} has printed. */
   private final Set<String> gradedNow = new HashSet<>();
 
-  private enum Parts {
-    A,
-    B,
-    AB,
-    D
-  }
-
   @Override
   public Integer call() throws IOException {
     CourseFile course = CourseFile.ofProject(root());
-    boolean paxos = TaughtLabs.isVisible(Part.A, root()) || TaughtLabs.isVisible(Part.B, root());
-    Parts part = paxos ? parts() : null;
+    Set<Part> namedParts = namedParts();
     // In a course with other labs, the part also says that Paxos is to be packed.
-    if (part != null && !test && !course.hasSeparateSubmissions()) {
+    if (!namedParts.isEmpty() && !test && !course.hasSeparateSubmissions()) {
       throw new UserError("--part selects the tests that --test runs; add --test");
     }
-    Assignment asked =
-        part != null
-            ? Assignment.of(Part.A)
-            : lab == null && course.hasSeparateSubmissions()
-                ? begun(course)
-                : course.resolveLab(lab, root());
-    Assignment other = asked.part() == null ? asked : null;
-    // The lab may replace a file that it wrote there itself.
-    boolean replace = force || out == null;
+    Assignment asked = namedParts.isEmpty() ? askedLab(course) : Part.A;
     Path file = out == null ? output().resolve(fileName(asked, course)) : zip(out);
     SubmissionArchive submission =
-        other == null ? paxosArchive(part, course) : archive(other, course);
-    if (hasOwnBase) {
-      submission.warnings().forEach(note -> printNotice("warning: " + note));
+        switch (asked) {
+          case Part _ -> submitPaxos(namedParts, file, course);
+          case LabAssignment other -> submitLab(other, file, course);
+        };
+    out().println("sha256 " + DigestUtils.sha256Hex(submission.zip()));
+    out().println("Hand in this file: " + rerunCommands(solution).name(file));
+    return ExitStatus.PASSED;
+  }
+
+  private Assignment askedLab(CourseFile course) {
+    return lab == null && course.hasSeparateSubmissions()
+        ? begun(course)
+        : course.resolveLab(lab, root());
+  }
+
+  private SubmissionArchive submitLab(LabAssignment packed, Path file, CourseFile course)
+      throws IOException {
+    SubmissionArchive submission = archive(packed, course);
+    printWarnings(submission);
+    if (submission.untouched()) {
+      warnOfStub("the solution");
     }
-    Solution store = other == null ? usableStore(submission, course) : null;
-    boolean ownPeer =
-        other != null
-            || TaughtLabs.isVisible(Part.A, root())
-            || TaughtLabs.isVisible(Part.D, root());
-    if (submission.untouched() && ownPeer) {
-      String stub = other == null ? "PaxosPeer.java" : "the solution";
-      printNotice("warning: " + stub + " is still the stub, so it earns nothing");
+    if (test) {
+      printPoints(submission.solution(), packed, course);
+    }
+    write(submission, file);
+    printGradedBase(packed, course);
+    printLastScore(packed, course);
+    return submission;
+  }
+
+  private SubmissionArchive submitPaxos(Set<Part> namedParts, Path file, CourseFile course)
+      throws IOException {
+    SubmissionArchive submission = paxosArchive(namedParts, course);
+    printWarnings(submission);
+    Solution store = usableStore(submission, course);
+    if (submission.untouched() && writesOwnPeer()) {
+      warnOfStub("PaxosPeer.java");
     }
     submission
         .storeLacks()
@@ -138,51 +151,77 @@ public final class SubmitCommand extends ZipCommand {
             printNotice(
                 "warning: %s is missing or still the stub, so part B earns nothing"
                     .formatted(lacking)));
-    if (test && other != null) {
-      printPoints(submission.solution(), other, course);
-    } else if (test) {
-      Parts graded =
-          part != null ? part : ownPeer && submission.storeUntouched() ? Parts.A : Parts.AB;
-      boolean withD =
-          part == null
-              && course.listedLabs().contains(Assignment.of(Part.D))
-              && course.begunLabs(solution, root()).contains(Assignment.of(Part.D));
-      for (Part each : Part.values()) {
-        boolean wanted = graded.name().contains(each.name()) || (withD && each == Part.D);
-        Solution tested = each == Part.B ? store : submission.solution();
-        if (wanted && tested != null && TaughtLabs.isVisible(each, root())) {
-          printPoints(tested, Assignment.of(each), course);
+    if (test) {
+      for (Part part : namedParts.isEmpty() ? begunParts(submission, course) : namedParts) {
+        Solution tested = part == Part.B ? store : submission.solution();
+        if (tested != null && isVisible(part)) {
+          printPoints(tested, part, course);
         }
       }
     }
+    write(submission, file);
+    if (!submission.storeUntouched() && isVisible(Part.B)) {
+      printGradedBase(Part.B, course);
+    }
+    for (Assignment begun : course.begunLabs(solution, root())) {
+      if (begun instanceof Part) {
+        printLastScore(begun, course);
+      }
+    }
+    return submission;
+  }
+
+  /** The parts that {@code --test} grades unless the user names some. */
+  private Set<Part> begunParts(SubmissionArchive submission, CourseFile course) {
+    Set<Part> parts = EnumSet.of(Part.A);
+    if (!writesOwnPeer() || !submission.storeUntouched()) {
+      parts.add(Part.B);
+    }
+    if (course.listedLabs().contains(Part.D)
+        && course.begunLabs(solution, root()).contains(Part.D)) {
+      parts.add(Part.D);
+    }
+    return parts;
+  }
+
+  private boolean writesOwnPeer() {
+    return isVisible(Part.A) || isVisible(Part.D);
+  }
+
+  private boolean isVisible(Part part) {
+    return TaughtLabs.isVisible(part, root());
+  }
+
+  private void printWarnings(SubmissionArchive submission) {
+    if (hasOwnBase) {
+      submission.warnings().forEach(note -> printNotice("warning: " + note));
+    }
+  }
+
+  private void warnOfStub(String stub) {
+    printNotice("warning: " + stub + " is still the stub, so it earns nothing");
+  }
+
+  /** Writes the zip, and lists what it holds and omits. */
+  private void write(SubmissionArchive submission, Path file) throws IOException {
+    // The lab may replace a file that it wrote there itself.
+    boolean replace = force || out == null;
     ZipFile.write(file, submission.zip(), replace);
     out().println(rerunCommands(solution).name(file) + ": " + size(submission.zip().length));
     submission.files().forEach((name, size) -> out().println("  in   " + name + ", " + size(size)));
     submission
         .leftOut()
         .forEach(left -> out().println((left.counts() ? "  note " : "  out  ") + left));
-    Assignment onBase = other != null ? other : Assignment.of(Part.B);
-    if (other != null || (!submission.storeUntouched() && TaughtLabs.isVisible(Part.B, root()))) {
-      GradedBase.of(onBase, course, root()).ifPresent(base -> out().println(base.describe(onBase)));
-    }
-    printLastScores(other, course);
-    out().println("sha256 " + DigestUtils.sha256Hex(submission.zip()));
-    out().println("Hand in this file: " + rerunCommands(solution).name(file));
-    return ExitStatus.PASSED;
   }
 
-  /** Prints the last score of each packed part that this command hasn't just graded. */
-  private void printLastScores(@Nullable Assignment other, CourseFile course) throws IOException {
-    List<Assignment> packed =
-        other != null
-            ? List.of(other)
-            : course.begunLabs(solution, root()).stream()
-                .filter(begun -> begun.part() != null)
-                .toList();
-    for (Assignment each : packed) {
-      if (!gradedNow.contains(each.name())) {
-        out().println(title(each) + ": " + describeLastScore(each, course));
-      }
+  private void printGradedBase(Assignment packed, CourseFile course) {
+    GradedBase.of(packed, course, root()).ifPresent(base -> out().println(base.describe(packed)));
+  }
+
+  /** Prints the last score, unless this command has just printed the points. */
+  private void printLastScore(Assignment packed, CourseFile course) throws IOException {
+    if (!gradedNow.contains(packed.name())) {
+      out().println(packed.capitalizedLabel() + ": " + describeLastScore(packed, course));
     }
   }
 
@@ -199,17 +238,13 @@ public final class SubmitCommand extends ZipCommand {
         .orElse("untested since the last edit; ./lab test --lab " + packed.name() + " grades it");
   }
 
-  private static String title(Assignment lab) {
-    return (lab.part() == null ? "Lab " : "Part ") + lab.name();
-  }
-
   /** Checks the parts that the user named, or else the peer, so that part A can be handed in. */
-  private SubmissionArchive paxosArchive(@Nullable Parts part, CourseFile course) {
-    if (part == Parts.B) {
-      return archive(Assignment.of(Part.B), course);
+  private SubmissionArchive paxosArchive(Set<Part> namedParts, CourseFile course) {
+    if (namedParts.equals(EnumSet.of(Part.B))) {
+      return archive(Part.B, course);
     }
-    SourceScope scope = SourceScope.of(part == Parts.AB, /* usesOwnBase= */ true);
-    return SubmissionArchive.of("", solution, scope, root());
+    SourceScope scope = SourceScope.of(namedParts.contains(Part.B), /* usesOwnBase= */ true);
+    return SubmissionArchive.of(Part.A, solution, scope, root());
   }
 
   /** The solution for part B; null, after a warning, if the grader would reject it. */
@@ -218,9 +253,9 @@ public final class SubmitCommand extends ZipCommand {
       return checked.solution();
     }
     try {
-      return archive(Assignment.of(Part.B), course).solution();
+      return archive(Part.B, course).solution();
     } catch (SolutionException e) {
-      if (TaughtLabs.isVisible(Part.B, root())) {
+      if (isVisible(Part.B)) {
         printNotice("warning: the grader would reject this zip for part B; see ./lab test --lab B");
       }
       return null;
@@ -230,17 +265,13 @@ public final class SubmitCommand extends ZipCommand {
   /** The grader needs no usable base of the student's where the reference counts. */
   private SubmissionArchive archive(Assignment lab, CourseFile course) {
     try {
-      String name = lab.lab() == null ? "" : lab.name();
-      return SubmissionArchive.of(name, solution, SourceScope.SERVICE_AND_CONSENSUS, root());
+      return SubmissionArchive.of(lab, solution, SourceScope.SERVICE_AND_CONSENSUS, root());
     } catch (SolutionException e) {
       GradedBase base = GradedBase.of(lab, course, root()).orElse(null);
       if (base == null || base.base() == Base.OWN) {
         throw e;
       }
-      SubmissionArchive alone =
-          lab.lab() == null
-              ? SubmissionArchive.of("", solution, SourceScope.SERVICE, root())
-              : SubmissionArchive.withoutBase(lab.lab(), solution, root());
+      SubmissionArchive alone = SubmissionArchive.withoutBase(lab, solution, root());
       printNotice(
           "warning: your %s is left out, because it can't be used: %s"
               .formatted(base.protocol(), e.getMessage()));
@@ -257,13 +288,10 @@ public final class SubmitCommand extends ZipCommand {
     List<Assignment> begun = course.begunLabs(solution, root());
     // All parts of Paxos go into one zip.
     List<Assignment> zips =
-        begun.stream()
-            .map(one -> one.part() == null ? one : Assignment.of(Part.A))
-            .distinct()
-            .toList();
+        begun.stream().map(one -> one instanceof Part ? Part.A : one).distinct().toList();
     if (zips.size() > 1) {
       List<String> names =
-          zips.stream().map(lab -> lab.part() == null ? lab.name() : "Paxos").toList();
+          zips.stream().map(lab -> lab instanceof Part ? "Paxos" : lab.name()).toList();
       throw new UserError(
           "you have begun several labs: %s; name the one to hand in, such as --lab %s"
               .formatted(String.join(", ", names), begun.get(begun.size() - 1).name()));
@@ -274,27 +302,30 @@ public final class SubmitCommand extends ZipCommand {
   /** The first lab of a course has the usual name; those after it have names of their own. */
   private static String fileName(Assignment packed, CourseFile course) {
     Assignment first = course.labs().get(0);
-    boolean ofPaxos = packed.part() != null && first.part() != null;
     boolean isOnly = course.listedLabs().size() < 2;
-    return isOnly || ofPaxos || packed.name().equals(first.name())
+    return isOnly || packed.sharesSolutionWith(first)
         ? USUAL
         : USUAL.replace(".zip", "-" + packed.name() + ".zip");
   }
 
-  /** The parts of Paxos that the user named; null if none. */
-  private @Nullable Parts parts() {
-    for (Parts each : Parts.values()) {
-      if (each.name().equalsIgnoreCase(lab)) {
-        return each;
-      }
+  /** The parts of Paxos that the user named; none in a course without Paxos. */
+  private Set<Part> namedParts() {
+    if (lab == null || !(isVisible(Part.A) || isVisible(Part.B))) {
+      return Set.of();
     }
-    return null;
+    return switch (lab.toUpperCase(Locale.ROOT)) {
+      case "A" -> EnumSet.of(Part.A);
+      case "B" -> EnumSet.of(Part.B);
+      case "AB" -> EnumSet.of(Part.A, Part.B);
+      case "D" -> EnumSet.of(Part.D);
+      default -> Set.of();
+    };
   }
 
   /** Grades as the course does: its tests and points, on each base that may count. */
   private void printPoints(Solution submission, Assignment graded, CourseFile course)
       throws IOException {
-    String name = title(graded);
+    String name = graded.capitalizedLabel();
     GradedBase base =
         GradedBase.of(graded, course, root())
             .filter(one -> one.base() != Base.OWN && one.isTaught())
@@ -304,11 +335,13 @@ public final class SubmitCommand extends ZipCommand {
       return;
     }
     if (base.isHandedOut()) {
-      Solution reference = Assignment.compilePeers(InstalledLab.REFERENCE, graded.lab(), root());
+      Solution reference = graded.compileBase(InstalledLab.REFERENCE, root());
       Solution alone =
-          graded.lab() == null
-              ? submission
-              : SubmissionArchive.withoutBase(graded.lab(), solution, root()).solution();
+          switch (graded) {
+            case Part _ -> submission;
+            case LabAssignment _ ->
+                SubmissionArchive.withoutBase(graded, solution, root()).solution();
+          };
       printPoints(
           alone.onPeersOf(reference),
           graded,

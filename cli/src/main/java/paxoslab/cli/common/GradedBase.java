@@ -5,11 +5,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.course.rubric.Base;
 import paxoslab.course.rubric.CourseRubric;
-import paxoslab.lab.ConsensusProtocol;
-import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.store.Assignment;
-import paxoslab.store.Part;
 
 /**
  * A course's choice of the base on which a lab is graded. The <i>base</i> is the consensus
@@ -23,10 +20,6 @@ import paxoslab.store.Part;
  * @param isTaught false if students don't implement the protocol themselves
  */
 public record GradedBase(Base base, String protocol, boolean isHandedOut, boolean isTaught) {
-  /** Returns true if the lab builds on a consensus protocol. */
-  public static boolean isNeeded(Assignment lab) {
-    return lab.lab() == null ? lab.part() == Part.B : lab.lab().kit().hasReplicatedServers();
-  }
 
   /**
    * The base of a lab; empty if it builds on none.
@@ -35,12 +28,11 @@ public record GradedBase(Base base, String protocol, boolean isHandedOut, boolea
    */
   public static Optional<GradedBase> of(
       Assignment lab, CourseRubric rubric, @Nullable Path course) {
-    if (!isNeeded(lab)) {
+    if (!lab.hasBase()) {
       return Optional.empty();
     }
-    InstalledLab installed = lab.lab();
-    boolean isHandedOut = course != null && Labs.handsOutReferenceBase(installed, course);
-    boolean isTaught = course == null || !Labs.runsOnReferenceBase(installed, course);
+    boolean isHandedOut = course != null && lab.handsOutReferenceBase(course);
+    boolean isTaught = course == null || !lab.runsOnReferenceBase(course);
     Base base = rubric.base();
     if (!isTaught) {
       base = Base.REFERENCE;
@@ -48,7 +40,7 @@ public record GradedBase(Base base, String protocol, boolean isHandedOut, boolea
       // Students who have the reference may have tested on either.
       base = isHandedOut ? Base.BETTER : Base.OWN;
     }
-    String protocol = ConsensusProtocol.baseOf(installed).title();
+    String protocol = lab.baseProtocol().title();
     return Optional.of(new GradedBase(base, protocol, isHandedOut, isTaught));
   }
 
@@ -64,7 +56,6 @@ public record GradedBase(Base base, String protocol, boolean isHandedOut, boolea
 
   /** Returns a sentence that tells students on which base the lab is graded. */
   public String describe(Assignment lab) {
-    String name = (lab.part() == null ? "Lab " : "Part ") + lab.name();
-    return "%s is %s.".formatted(name, base.describe(protocol));
+    return "%s is %s.".formatted(lab.capitalizedLabel(), base.describe(protocol));
   }
 }

@@ -10,6 +10,7 @@ import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 
 /**
@@ -49,15 +50,14 @@ public record LabPrerequisites(
    * run on the students' Paxos.
    */
   public List<Assignment> labsNeedingPartD() {
-    if (references.contains(ConsensusProtocol.PAXOS)
-        || labs.stream().anyMatch(lab -> lab.part() == Part.D)) {
+    if (references.contains(ConsensusProtocol.PAXOS) || labs.contains(Part.D)) {
       return List.of();
     }
     return labs.stream()
-        .filter(lab ->
-            lab.lab() != null
-                && lab.lab().baseLab() == null
-                && !lab.lab().durableServers().isEmpty())
+        .filter(assignment ->
+            assignment instanceof LabAssignment(InstalledLab lab)
+                && lab.baseLab() == null
+                && !lab.durableServers().isEmpty())
         .toList();
   }
 
@@ -70,7 +70,7 @@ public record LabPrerequisites(
         ConsensusProtocol base =
             missing.stream().anyMatch(LabPrerequisites::isPart)
                 ? ConsensusProtocol.PAXOS
-                : ConsensusProtocol.baseOf(lab.lab());
+                : lab.baseProtocol();
         String baseLab = base.isPaxos() ? Part.A.name() : base.name();
         String alternative =
             missing.contains(baseLab)
@@ -113,13 +113,20 @@ public record LabPrerequisites(
   }
 
   private List<String> directPrerequisites(Assignment assignment) {
-    InstalledLab lab = assignment.lab();
-    if (lab == null) {
-      return LabContents.all(root).stream()
-          .filter(contents -> contents.name().equals(assignment.name()))
-          .flatMap(contents -> contents.needs().stream())
-          .toList();
-    }
+    return switch (assignment) {
+      case Part part -> directPrerequisites(part);
+      case LabAssignment(InstalledLab lab) -> directPrerequisites(lab);
+    };
+  }
+
+  private List<String> directPrerequisites(Part part) {
+    return LabContents.all(root).stream()
+        .filter(contents -> contents.name().equals(part.name()))
+        .flatMap(contents -> contents.needs().stream())
+        .toList();
+  }
+
+  private List<String> directPrerequisites(InstalledLab lab) {
     List<String> direct = new ArrayList<>();
     ConsensusProtocol base = ConsensusProtocol.baseOf(lab);
     if (lab.kit().hasReplicatedServers() && !references.contains(base)) {

@@ -17,6 +17,7 @@ import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 
 /** Selects lessons by the ids that a user typed. */
@@ -121,7 +122,10 @@ public final class LessonChoice {
 
   /** All parts of Paxos are one solution. */
   public static String labOf(LessonMethod lesson) {
-    return lesson.lab() == null ? Part.A.name() : lesson.lab().name();
+    return switch (Assignment.of(lesson)) {
+      case Part _ -> Part.A.name();
+      case LabAssignment lab -> lab.name();
+    };
   }
 
   /** The lessons of one lab, with one's own; one of another lab is refused with that lab's name. */
@@ -129,10 +133,12 @@ public final class LessonChoice {
       Assignment asked, Path root, List<String> wanted, OptionSyntax syntax) {
     List<LessonMethod> all = asked.lessons();
     if (needsOwn(all, wanted, root)) {
-      String its = asked.lab() == null ? Part.A.name() : asked.name();
       all =
           OwnLessons.merge(
-              all, OwnLessons.load(root).stream().filter(own -> labOf(own).equals(its)).toList());
+              all,
+              OwnLessons.load(root).stream()
+                  .filter(own -> Assignment.of(own).sharesSolutionWith(asked))
+                  .toList());
     }
     for (String word : wanted) {
       for (String lab : isMissing(all, List.of(word)) ? labsAndParts(root) : List.<String>of()) {

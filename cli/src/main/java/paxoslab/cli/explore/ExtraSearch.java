@@ -26,6 +26,8 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
+import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 
 /**
@@ -54,7 +56,7 @@ public record ExtraSearch(
 
   /** True if the test's lab has a random search; only the store of part B has none. */
   public static boolean isAvailableFor(LessonMethod test) {
-    return test.lab() != null || Part.of(test) != Part.B;
+    return Assignment.of(test) != Part.B;
   }
 
   /**
@@ -69,12 +71,13 @@ public record ExtraSearch(
       LessonMethod test, Report report, BooleanSupplier shouldContinue, Progress progress)
       throws IOException {
     try (CarrierPool pool = new CarrierPool()) {
-      if (test.lab() == null) {
-        return searchPaxos(
-            Part.of(test) == Part.D ? PAXOS_WITH_CRASHES : PAXOS, pool, shouldContinue, progress);
-      }
-      return searchLab(
-          test.lab(), report, new LessonRunner(solution, pool), shouldContinue, progress);
+      return switch (Assignment.of(test)) {
+        case Part part ->
+            searchPaxos(
+                part == Part.D ? PAXOS_WITH_CRASHES : PAXOS, pool, shouldContinue, progress);
+        case LabAssignment(InstalledLab lab) ->
+            searchLab(lab, report, new LessonRunner(solution, pool), shouldContinue, progress);
+      };
     } finally {
       progress.clear();
     }

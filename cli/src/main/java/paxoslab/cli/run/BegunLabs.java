@@ -17,6 +17,7 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.util.LineWrap;
 import paxoslab.util.TextDecoder;
 import paxoslab.util.files.Folders;
@@ -88,7 +89,7 @@ final class BegunLabs {
     List<String> begun = new ArrayList<>();
     for (String name : Labs.names(root)) {
       if (hasEditedFile(sources.resolve(name))
-          && new AttemptDetector(name, Labs.find(name, root)).isBegunIn(sources)) {
+          && new AttemptDetector(new LabAssignment(Labs.find(name, root))).isBegunIn(sources)) {
         begun.add(name);
       }
     }

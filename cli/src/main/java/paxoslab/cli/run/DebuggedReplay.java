@@ -10,10 +10,13 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.WorkerCommands;
-import paxoslab.lab.Labs;
+import paxoslab.lab.InstalledLab;
 import paxoslab.os.JvmArguments;
 import paxoslab.runner.EventBreakpoint;
 import paxoslab.solution.SolutionCompiler;
+import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
+import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.wire.Place;
@@ -82,19 +85,17 @@ public record DebuggedReplay(
    */
   String instructions(int port) {
     Optional<Place> place = recorded.failure().map(Finding::line).flatMap(Place::parse);
-    String lab = recorded.header().lab();
+    Assignment lab = Assignment.ofRecordedName(recorded.header().lab(), surroundings.root());
     String solution = String.valueOf(recorded.header().solution());
     String className;
     String breakpoint;
     if (place.isPresent()) {
       className = place.get().file().replace(".java", "");
       breakpoint = "at %s.%s:%s".formatted(packageOf(lab, solution), className, place.get().line());
-    } else if (lab.isEmpty()) {
-      className = "PaxosPeer";
-      breakpoint = "in %s.%s.start".formatted(packageOf(lab, solution), className);
     } else {
-      className = firstServer(lab);
-      breakpoint = "in %s.%s.<init>".formatted(packageOf(lab, solution), className);
+      StartMethod start = StartMethod.of(lab);
+      className = start.className();
+      breakpoint = "in %s.%s.%s".formatted(packageOf(lab, solution), className, start.name());
     }
     String sources = solution.equals("skeleton") ? "-sourcepath lab-skeleton/src/main/java " : "";
     String attach =
@@ -120,16 +121,24 @@ public record DebuggedReplay(
             stop == null ? "" : "  step up\n  step up\n");
   }
 
-  /** The package of a solution's classes; {@code lab} is empty for Paxos. */
-  private String packageOf(String lab, String solution) {
+  /** The package of a solution's classes. */
+  private static String packageOf(Assignment assignment, String solution) {
     boolean isReference = solution.equals("reference");
-    if (lab.isEmpty()) {
-      return isReference ? "paxoslab.reference" : SolutionCompiler.STUDENT_PACKAGE;
-    }
-    return isReference ? lab + ".reference" : Labs.find(lab, surroundings.root()).studentPackage();
+    return switch (assignment) {
+      case Part _ -> isReference ? "paxoslab.reference" : SolutionCompiler.STUDENT_PACKAGE;
+      case LabAssignment(InstalledLab lab) ->
+          isReference ? lab.name() + ".reference" : lab.studentPackage();
+    };
   }
 
-  private String firstServer(String lab) {
-    return Labs.find(lab, surroundings.root()).kit().servers().get(0).simpleName();
+  /** The method in which a solution starts, as jdb names it. */
+  private record StartMethod(String className, String name) {
+    static StartMethod of(Assignment assignment) {
+      return switch (assignment) {
+        case Part _ -> new StartMethod("PaxosPeer", "start");
+        case LabAssignment(InstalledLab lab) ->
+            new StartMethod(lab.kit().servers().getFirst().simpleName(), "<init>");
+      };
+    }
   }
 }

@@ -28,6 +28,8 @@ import paxoslab.solution.SolutionName;
 import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
+import paxoslab.store.Part;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 
@@ -109,9 +111,7 @@ public final class Debuggers {
       Supplier<Solution> builder =
           () -> {
             Solution servers = placement.compile(sources, root);
-            return base == null
-                ? servers
-                : servers.onPeersOf(Assignment.compilePeers(base, assignment.lab(), root));
+            return base == null ? servers : servers.onPeersOf(assignment.compileBase(base, root));
           };
       String digest = header.solutionSha256();
       boolean sourcesChanged = digest != null && !SolutionFinder.wereIn(sources, digest, root);
@@ -150,10 +150,12 @@ public final class Debuggers {
 
   /** True if the student has written code for the nodes of this run, and not only the stubs. */
   static boolean hasOwnCode(Header header, Assignment assignment, Path root) {
-    String part = header.nodes().size() > header.peers() ? "B" : "A";
-    return new AttemptDetector(
-            assignment.lab() == null ? part : assignment.name(), assignment.lab())
-        .isBegunIn(root.resolve(SolutionFinder.SKELETON_SOURCES));
+    Assignment ofNodes =
+        switch (assignment) {
+          case Part _ -> header.nodes().size() > header.peers() ? Part.B : Part.A;
+          case LabAssignment _ -> assignment;
+        };
+    return new AttemptDetector(ofNodes).isBegunIn(root.resolve(SolutionFinder.SKELETON_SOURCES));
   }
 
   /**

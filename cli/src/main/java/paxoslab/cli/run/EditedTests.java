@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import paxoslab.bundle.TestSources;
 import paxoslab.runner.LessonMethod;
+import paxoslab.store.Assignment;
+import paxoslab.store.Part;
 
 /**
  * Says which version ran of the graded Paxos tests that a student has edited. Only JUnit runs the
@@ -24,7 +26,7 @@ public record EditedTests(List<String> paths) {
   }
 
   private List<String> pathsOf(LessonMethod test) {
-    return test.lab() == null && !test.isOwn()
+    return Assignment.of(test) instanceof Part && !test.isOwn()
         ? TestSources.affecting(test.method().getDeclaringClass(), paths)
         : List.of();
   }

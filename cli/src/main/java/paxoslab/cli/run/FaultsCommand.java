@@ -28,11 +28,13 @@ import paxoslab.faults.FaultTrial;
 import paxoslab.faults.FaultVerdict;
 import paxoslab.lab.InstalledLab;
 import paxoslab.report.ResultsFile;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 import paxoslab.util.LineWrap;
 import paxoslab.util.Phrases;
@@ -92,12 +94,13 @@ public final class FaultsCommand extends LabCommand {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
-    Assignment of = lab == null ? null : Assignment.of(lab, root());
-    InstalledLab its = of == null ? null : of.lab();
+    // Without --lab, any part stands for Paxos.
+    Assignment asked = lab == null ? Part.A : Assignment.of(lab, root());
+    boolean isOnePart = lab != null && asked instanceof Part;
     List<FaultFile> faults =
         chosen(
-            known(its, root()).stream()
-                .filter(fault -> of == null || its != null || fault.part().equals(of.name()))
+            known(asked, root()).stream()
+                .filter(fault -> !isOnePart || fault.part().equals(asked.name()))
                 .toList());
     if (list) {
       print(json ? json(faults, FaultsCommand::json) : names(faults));
@@ -105,10 +108,13 @@ public final class FaultsCommand extends LabCommand {
     }
     if (faults.isEmpty()) {
       throw new UserError(
-          "there is no seeded bug to check; add a .fault file to "
-              + (its == null ? catalogue(root()) : its.seededBugFolder()));
+          "there is no seeded bug to check; add a .fault file to " + asked.seededBugFolder(root()));
     }
-    List<FaultVerdict> verdicts = its == null ? ofPaxos(faults) : ofLab(its, faults);
+    List<FaultVerdict> verdicts =
+        switch (asked) {
+          case Part _ -> ofPaxos(faults);
+          case LabAssignment(InstalledLab installed) -> ofLab(installed, faults);
+        };
     print(json ? json(verdicts, FaultsCommand::json) : summary(verdicts));
     return verdicts.stream().allMatch(FaultVerdict::asDemanded)
         ? ExitStatus.PASSED
@@ -139,13 +145,17 @@ public final class FaultsCommand extends LabCommand {
     return verdicts;
   }
 
-  /** The known faults of a lab; null stands for all parts of the one on Paxos. */
-  public static List<FaultFile> known(@Nullable InstalledLab lab, Path root) {
-    if (lab != null) {
-      return FaultFile.all(lab.seededBugFolder(), lab.rules());
-    }
-    sources(root);
-    return FaultFile.all(catalogue(root), Rules.ALL);
+  /** The known faults of a lab, or of all parts of Paxos. */
+  public static List<FaultFile> known(Assignment assignment, Path root) {
+    List<RuleEntry> rules =
+        switch (assignment) {
+          case Part _ -> {
+            sources(root);
+            yield Rules.ALL;
+          }
+          case LabAssignment(InstalledLab lab) -> lab.rules();
+        };
+    return FaultFile.all(assignment.seededBugFolder(root), rules);
   }
 
   /** The reference's sources; only the staff's tree has them. */
@@ -161,25 +171,25 @@ public final class FaultsCommand extends LabCommand {
   }
 
   public static Path catalogue(Path root) {
-    return root.resolve("reference-solution/src/faults");
+    return Part.A.seededBugFolder(root);
   }
 
   /** The solution into which a part's faults are put: text by file name. */
   private static Map<String, String> correct(Part part, Path root) {
-    return FaultTrial.student(Assignment.of(part).sources("reference", root).files());
+    return part.referenceInStudentPackage(root).files();
   }
 
   /** The fault with this name. */
-  static FaultFile named(String name, @Nullable InstalledLab lab, Path root) {
+  static FaultFile named(String name, Assignment lab, Path root) {
     List<FaultFile> known = known(lab, root);
     return known.stream()
         .filter(fault -> fault.name().equals(name))
         .findFirst()
-        .orElseThrow(() -> none(name, known, lab == null ? null : lab.name()));
+        .orElseThrow(() -> none(name, known, lab instanceof Part ? null : lab.name()));
   }
 
   /** Writes the reference with a known fault in it, to be graded like any solution. */
-  public static Path written(String name, @Nullable InstalledLab lab, Surroundings surroundings)
+  public static Path written(String name, Assignment lab, Surroundings surroundings)
       throws IOException {
     Path root = surroundings.root();
     FaultFile fault = named(name, lab, root);
@@ -200,11 +210,14 @@ public final class FaultsCommand extends LabCommand {
   }
 
   /** The reference's sources with a seeded bug, by path. */
-  private static Map<String, String> withFault(
-      FaultFile fault, @Nullable InstalledLab lab, Path root) {
-    if (lab == null) {
-      return fault.apply(correct(Part.valueOf(fault.part()), root));
-    }
+  private static Map<String, String> withFault(FaultFile fault, Assignment assignment, Path root) {
+    return switch (assignment) {
+      case Part _ -> fault.apply(correct(Part.valueOf(fault.part()), root));
+      case LabAssignment(InstalledLab lab) -> withFault(fault, lab, root);
+    };
+  }
+
+  private static Map<String, String> withFault(FaultFile fault, InstalledLab lab, Path root) {
     Sources correct = lab.referenceInStudentPackage(root);
     Map<String, String> sources = new TreeMap<>(fault.apply(correct.files()));
     Sources peers = correct.peers();

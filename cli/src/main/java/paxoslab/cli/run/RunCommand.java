@@ -32,6 +32,7 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -135,14 +136,15 @@ public final class RunCommand extends LabCommand {
       throw new UserError(
           "--port " + firstPort + ": choose one from 1024 to " + (PORT_COUNT - serverCount));
     }
-    Part part = lab == null ? null : Assignment.of(lab, root()).part();
-    if (lab != null && part == null) {
+    Assignment asked = lab == null ? null : Assignment.of(lab, root());
+    if (asked instanceof LabAssignment) {
       throw new UserError("only Paxos and its store run as real processes yet, not lab " + lab);
     }
     // Servers can be restarted, so "reference" means the variant with crash recovery (part D).
-    Sources sources = Assignment.of(Part.D).sources(solutionName, root());
+    Sources sources = Part.D.sources(solutionName, root());
     sandbox.policy(root()).requireTrusted(solutionName, /* base= */ null, "a real process");
-    boolean withStore = part == null ? !isStub(sources, STORE_SERVER_FILE, "put") : part == Part.B;
+    boolean withStore =
+        asked == null ? !isStub(sources, STORE_SERVER_FILE, "put") : asked.hasClients();
     requireImplemented(sources, withStore);
     Sources needed =
         sources.scopedTo(SourceScope.of(withStore || maelstrom, /* usesOwnBase= */ true));

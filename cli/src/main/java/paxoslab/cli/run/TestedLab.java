@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.child.Placement;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.HostFactory;
-import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
 import paxoslab.runner.ExplanationBudget;
 import paxoslab.runner.LessonMethod;
@@ -49,13 +48,11 @@ final class TestedLab {
     Solution compiled =
         placement.compile(sources.scopedTo(SourceScope.of(hasClients, base == null)), root);
     compiled.buildNotes(sources).forEach(notices);
-    InstalledLab lab = selected.tests().get(0).lab();
-    solution =
-        base == null ? compiled : compiled.onPeersOf(Assignment.compilePeers(base, lab, root));
+    Assignment assignment = selected.assignment();
+    solution = base == null ? compiled : compiled.onPeersOf(assignment.compileBase(base, root));
     if (base != null) {
       notices.accept(
-          "the servers run on the %s from '%s'"
-              .formatted(ConsensusProtocol.baseOf(lab).title(), base));
+          "the servers run on the %s from '%s'".formatted(assignment.baseProtocol().title(), base));
     }
   }
 
@@ -85,7 +82,7 @@ final class TestedLab {
                     .scopedTo(SourceScope.SERVICE),
                 root);
         onReference =
-            store.onPeersOf(Assignment.compilePeers(InstalledLab.REFERENCE, test.lab(), root));
+            store.onPeersOf(selected.assignment().compileBase(InstalledLab.REFERENCE, root));
       } catch (SolutionException e) {
         return false; // The store is the reference itself, or can't do without its own base.
       }

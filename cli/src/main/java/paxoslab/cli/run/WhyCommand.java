@@ -26,7 +26,6 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SolutionName;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
-import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -200,8 +199,7 @@ public final class WhyCommand extends LabCommand {
   private boolean hasChanged(WhyFile.TestedSolution tested) {
     SolutionName name = SolutionName.parse(tested.solution());
     try {
-      // The report saves the Paxos lab with an empty name.
-      Assignment lab = Assignment.of(tested.lab().isEmpty() ? Part.A.name() : tested.lab(), root());
+      Assignment lab = Assignment.ofRecordedName(tested.lab(), root());
       boolean usedOwnConsensus = name.base() == null;
       Sources currentSources = lab.sources(name.servers(), usedOwnConsensus, root());
       boolean checksumMatches = SolutionFinder.wereIn(currentSources, tested.sha256(), root());

@@ -46,6 +46,8 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
+import paxoslab.store.Part;
 import paxoslab.util.files.Folders;
 import paxoslab.util.files.WholeFile;
 
@@ -103,7 +105,9 @@ class GeneratedCoursesTest {
     List<String> names = labs.stream().map(Assignment::name).toList();
     GeneratedCourse course = writeCourse(labs, random);
     for (Assignment lab : labs) {
-      handIn(lab.lab());
+      if (lab instanceof LabAssignment(InstalledLab installed)) {
+        handIn(installed);
+      }
     }
 
     Path student = writeStudentsFiles();
@@ -162,7 +166,7 @@ class GeneratedCoursesTest {
           .contains(model.maximum() * 70 / 100 + " of " + model.maximum());
       String page = Files.readString(ProjectRoot.ofProcess().resolve(contents.handout()));
       assertTableHas(
-          lab.lab() == null ? adapter.adapt(page) : adapter.adaptLab(page, lab),
+          lab instanceof Part ? adapter.adapt(page) : adapter.adaptLab(page, lab),
           points,
           model.maximum());
     }

@@ -71,12 +71,12 @@ class CourseFileTest {
   @Test
   void studentsRunTheCoursesTestsWithTheCoursesPoints() throws IOException {
     CourseFile course = CourseFile.ofProject(root);
-    List<LessonMethod> taught = course.includedTests(Assignment.of(Part.A));
+    List<LessonMethod> taught = course.includedTests(Part.A);
 
     assertThat(taught).extracting(LessonMethod::id).hasSize(10).doesNotContain("A11");
     assertThat(taught.get(0).points()).isEqualTo(20);
     assertThat(course.hints(List.of())).isEqualTo(Hints.STEPS);
-    assertThat(course.includedTests(Assignment.of(Part.B)).get(0).points()).isEqualTo(1);
+    assertThat(course.includedTests(Part.B).get(0).points()).isEqualTo(1);
   }
 
   @Test
@@ -118,12 +118,8 @@ class CourseFileTest {
     assertThat(first.late().percentPerDay()).isEqualByComparingTo("10");
     assertThat(second.late().percentPerDay()).isEqualByComparingTo("5");
     assertThat(first.due()).isEqualTo("2027-01-08T00:00:00Z");
-    assertThat(course.includedTests(Assignment.of(Part.A)))
-        .hasSize(11)
-        .first()
-        .extracting("points")
-        .isEqualTo(20);
-    assertThat(course.includedTests(Assignment.of(Part.B))).hasSameSizeAs(Part.B.lessons());
+    assertThat(course.includedTests(Part.A)).hasSize(11).first().extracting("points").isEqualTo(20);
+    assertThat(course.includedTests(Part.B)).hasSameSizeAs(Part.B.lessons());
     assertThat(course.hints(Part.A.lessons())).isEqualTo(Hints.RULE);
     assertThat(course.hints(Part.B.lessons())).isEqualTo(Hints.STEPS);
     assertThat(text(StudentsCourse.files(root), "handout.md"))
@@ -159,12 +155,8 @@ class CourseFileTest {
     CourseFile course = CourseFile.ofProject(root);
     CourseRubric first = course.rubric().orElseThrow().forStage("week 1");
 
-    assertThat(course.includedTests(Assignment.of(Part.A))).hasSize(11 + 28 + 1);
-    assertThat(
-            course
-                .points(Assignment.of(Part.A))
-                .only(test -> test.stages().contains("Week 1"))
-                .tests())
+    assertThat(course.includedTests(Part.A)).hasSize(11 + 28 + 1);
+    assertThat(course.points(Part.A).only(test -> test.stages().contains("Week 1")).tests())
         .hasSize(11 + 28);
     assertThat(first.due()).isEqualTo("2027-01-08T00:00:00Z");
     assertThat(first.assignment()).isEqualTo("Systems, Week 1");
@@ -196,8 +188,7 @@ class CourseFileTest {
   void withoutACourseFileTestsAndBundleAreUnchanged() throws IOException {
     Files.delete(root.resolve("course.json"));
 
-    assertThat(CourseFile.ofProject(root).includedTests(Assignment.of(Part.A)))
-        .isEqualTo(Part.A.lessons());
+    assertThat(CourseFile.ofProject(root).includedTests(Part.A)).isEqualTo(Part.A.lessons());
     assertThat(StudentsCourse.files(root)).isEmpty();
   }
 
@@ -345,7 +336,7 @@ class CourseFileTest {
           {"id": "X07", "points": 15}, {"id": "Y01", "points": 5, "visibility": "hidden"}]}
         """);
 
-    List<LessonMethod> taught = CourseFile.ofProject(root).includedTests(Assignment.of(Part.A));
+    List<LessonMethod> taught = CourseFile.ofProject(root).includedTests(Part.A);
     assertThat(taught).hasSize(11 + 2);
     assertThat(taught.get(11)).extracting("id", "points").containsExactly("X07", 15);
     Map<String, byte[]> students = StudentsCourse.files(root);

@@ -1,6 +1,5 @@
 package paxoslab.cli.common;
 
-import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +20,7 @@ import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.NewLab;
 import paxoslab.runner.LessonMethod;
 import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 
 /** Checks how commands handle a course's labs and their prerequisites. */
 class CourseLabsTest {
@@ -42,12 +42,11 @@ class CourseLabsTest {
   @Test
   void ownTestsOfTwoLabsRunTogetherUnlessALabIsNamed() throws IOException {
     writeLock();
-    Assignment lock = Assignment.of("lock", root);
+    LabAssignment lock = (LabAssignment) Assignment.of("lock", root);
     Path paxos = root.resolve(ExampleLesson.FILE);
     Files.createDirectories(paxos.getParent());
     Files.copy(PROJECT.resolve(ExampleLesson.FILE), paxos);
-    String example =
-        ExampleLesson.generate(requireNonNull(lock.lab()), lock.lessons()).orElseThrow();
+    String example = ExampleLesson.generate(lock.lab(), lock.lessons()).orElseThrow();
     Files.writeString(
         paxos.resolveSibling("Locks.java"),
         example.replace("MyLessons", "Locks").replace("X01", "X02"));

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.NewLab;
 import paxoslab.runner.LessonMethod;
-import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 
 /** A course's own labs and tests keep their ids when a later version has the same ones. */
@@ -85,7 +84,7 @@ class OwnIdsTest {
         """);
     write("course.json", "{\"lessons\": [{\"id\": \"B27\", \"points\": 7}]}");
 
-    assertThat(CourseFile.ofProject(root).includedTests(Assignment.of(Part.A)))
+    assertThat(CourseFile.ofProject(root).includedTests(Part.A))
         .filteredOn(test -> test.id().equals("B27"))
         .singleElement()
         .matches(LessonMethod::isOwn);
@@ -111,8 +110,7 @@ class OwnIdsTest {
     write("course.json", "{\"labs\": \"lock B\", \"lessons\": [{\"id\": \"Y01\", \"points\": 7}]}");
     Lab lab = new Lab(root);
 
-    assertThat(CourseFile.ofProject(root).testsOf(Assignment.of(Part.B)))
-        .noneMatch(LessonMethod::isOwn);
+    assertThat(CourseFile.ofProject(root).testsOf(Part.B)).noneMatch(LessonMethod::isOwn);
     assertThat(lab.run("test", "--lab", "lock", "--solution", "reference", "--seeds", "1"))
         .as(lab.out() + lab.err())
         .isZero();

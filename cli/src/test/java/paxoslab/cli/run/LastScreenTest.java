@@ -26,6 +26,7 @@ import paxoslab.faults.FaultTrial;
 import paxoslab.junit.TestLevel;
 import paxoslab.report.FailedTests;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
@@ -59,7 +60,7 @@ class LastScreenTest {
   @MethodSource("bugs")
   void summaryAndStepEndOnTheFailure(String name) throws IOException {
     Lab lab = new Lab(root);
-    FaultFile bug = FaultsCommand.named(name, null, PROJECT);
+    FaultFile bug = FaultsCommand.named(name, Part.A, PROJECT);
     Map<String, String> correct =
         FaultTrial.student(SolutionFinder.sources("reference", PROJECT).files());
     String only = bug.lesson() + OTHERS;

@@ -19,6 +19,7 @@ import paxoslab.cli.common.Lab;
 import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultTrial;
 import paxoslab.solution.SolutionFinder;
+import paxoslab.store.Part;
 import paxoslab.util.files.Folders;
 
 /** What a student sees between two edits: early failures, partial runs and begun labs. */
@@ -135,7 +136,7 @@ class StudentLoopTest {
         FaultTrial.student(SolutionFinder.sources("reference", project).files());
     lab.solution(
         SolutionFinder.SKELETON_SOURCES,
-        FaultsCommand.named("store-append-replaces", null, project).apply(correct));
+        FaultsCommand.named("store-append-replaces", Part.B, project).apply(correct));
     assertThat(run("test --only K --seed 1")).isEqualTo(ExitStatus.FAILED);
     assertThat(lab.out()).doesNotContain("--base reference");
   }

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.StubCheck;
 import paxoslab.course.Submission;
 import paxoslab.intake.Intake;
@@ -13,15 +12,16 @@ import paxoslab.intake.SourceSpec;
 import paxoslab.lab.Continuation;
 import paxoslab.lab.InstalledLab;
 import paxoslab.solution.SolutionCompiler;
+import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
+import paxoslab.store.Part;
 
 /**
  * Detects whether a submission contains an attempt at a lab. Many students submit the whole
  * project, including the stubs of labs that they haven't started.
- *
- * @param name the part's letter, or the lab's name
- * @param lab null for a part of the Paxos lab
  */
-public record AttemptDetector(String name, @Nullable InstalledLab lab) {
+public record AttemptDetector(Assignment assignment) {
+
   /** The files of part B. */
   public static final List<String> STORE_FILES = List.of("KvServer.java", "KvStoreClient.java");
 
@@ -43,6 +43,11 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
     UNCLEAR
   }
 
+  /** The name of the lab or part. */
+  public String name() {
+    return assignment.name();
+  }
+
   /** The accepted sources by file name; empty if there are none or they were rejected. */
   private static Map<String, String> sources(Intake intake) {
     Map<String, String> texts = new TreeMap<>();
@@ -53,11 +58,13 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
   }
 
   Intake intake(Submission submission) {
-    return lab == null
-        ? Intake.read(submission.path(), SolutionCompiler.STUDENT_PACKAGE)
-        : Intake.read(
-            submission.path(),
-            new SourceSpec(lab.studentPackage(), lab.kit().files(), lab.kit().apiPackage()));
+    return switch (assignment) {
+      case Part _ -> Intake.read(submission.path(), SolutionCompiler.STUDENT_PACKAGE);
+      case LabAssignment(InstalledLab lab) ->
+          Intake.read(
+              submission.path(),
+              new SourceSpec(lab.studentPackage(), lab.kit().files(), lab.kit().apiPackage()));
+    };
   }
 
   /** True for a directory or archive with more than the lab's stubs. */
@@ -73,17 +80,16 @@ public record AttemptDetector(String name, @Nullable InstalledLab lab) {
     if (intake instanceof Intake.Refused refused) {
       return refused.isMissing() ? Content.NOTHING : Content.UNCLEAR;
     }
-    Map<String, String> sources = sources(intake);
-    boolean begun = lab == null ? isPartBegun(sources) : isBegun(lab, sources);
-    return begun ? Content.SOLUTION : Content.STUBS;
+    return isBegun(sources(intake)) ? Content.SOLUTION : Content.STUBS;
   }
 
-  private boolean isPartBegun(Map<String, String> sources) {
-    return switch (name) {
-      case "B" -> STORE_FILES.stream().anyMatch(file -> isMoreThanStub(file, sources));
-      case "D" ->
+  private boolean isBegun(Map<String, String> sources) {
+    return switch (assignment) {
+      case Part.A -> isMoreThanStub("PaxosPeer.java", sources);
+      case Part.B -> STORE_FILES.stream().anyMatch(file -> isMoreThanStub(file, sources));
+      case Part.D ->
           sources.values().stream().anyMatch(text -> DISK_CALL.matcher(Intake.tokens(text)).find());
-      default -> isMoreThanStub("PaxosPeer.java", sources);
+      case LabAssignment(InstalledLab lab) -> isBegun(lab, sources);
     };
   }
 

@@ -4,6 +4,6 @@
  *
  * <p>Imports {@code bundle}, {@code course}, {@code course.people}, {@code course.results}, {@code
  * course.rubric}, {@code course.scores}, {@code intake}, {@code lab}, {@code solution}, {@code
- * util.files}.
+ * store}, {@code util.files}.
  */
 package paxoslab.course.versions;

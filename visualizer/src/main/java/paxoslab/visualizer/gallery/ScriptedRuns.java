@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.LessonChoice;
 import paxoslab.cli.common.UserError;
-import paxoslab.cli.run.FaultsCommand;
 import paxoslab.config.Nearest;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
@@ -28,7 +27,6 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
-import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
@@ -236,25 +234,18 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
 
   /** The reference solution, with the named seeded bug unless the name is empty. */
   Sources sources(String seededBug, LessonMethod test) {
-    InstalledLab lab = test.lab();
-    Assignment assignment = lab == null ? Assignment.of(Part.of(test)) : new LabAssignment(lab);
+    Assignment assignment = Assignment.of(test);
     if (seededBug.isEmpty()) {
       return assignment.sources(InstalledLab.REFERENCE, root);
     }
-    Path faults = lab == null ? FaultsCommand.catalogue(root) : lab.seededBugFolder();
-    Path file = faults.resolve(seededBug + ".fault");
+    Path file = assignment.seededBugFolder(root).resolve(seededBug + ".fault");
     if (!Files.isRegularFile(file)) {
       throw new UserError(
           "no seeded bug %s; \"./lab faults %s--list\" names all"
-              .formatted(seededBug, lab == null ? "" : "--lab " + lab.name() + " "));
+              .formatted(
+                  seededBug, assignment instanceof Part ? "" : "--lab " + assignment.name() + " "));
     }
-    // Both branches move the reference into the student's package before the bug is applied.
-    FaultTrial trial =
-        lab == null
-            ? new FaultTrial(
-                FaultTrial.student(assignment.sources(InstalledLab.REFERENCE, root).files()),
-                List.of())
-            : new FaultTrial(lab.referenceInStudentPackage(root), List.of());
+    FaultTrial trial = new FaultTrial(assignment.referenceInStudentPackage(root), List.of());
     return trial.brokenSources(FaultFile.read(file));
   }
 }

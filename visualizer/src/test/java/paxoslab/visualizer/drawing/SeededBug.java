@@ -15,7 +15,6 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
-import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Trace;
 
@@ -55,7 +54,7 @@ record SeededBug(String lab, FaultFile fault) {
     if (lab.isEmpty()) {
       Part part = Part.valueOf(fault.part());
       tests = part.lessons();
-      Map<String, String> correct = Assignment.of(part).sources("reference", ROOT).files();
+      Map<String, String> correct = part.sources("reference", ROOT).files();
       trial =
           TRIALS.computeIfAbsent(part, any -> new FaultTrial(FaultTrial.student(correct), tests));
     } else {

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import paxoslab.config.ProjectRoot;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
-import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.report.Grader;
 import paxoslab.report.Grading;
@@ -68,17 +67,9 @@ public final class Decisions {
    */
   public static Map<String, String> ofBug(String lab, String fault, String tests) {
     Assignment assignment = Assignment.of(lab, ROOT);
-    InstalledLab installed = assignment.lab();
-    Labs.tryLoad(installed == null ? "" : lab, ROOT);
-    FaultTrial trial =
-        installed == null
-            ? new FaultTrial(
-                FaultTrial.student(assignment.sources("reference", ROOT).files()), List.of())
-            : new FaultTrial(installed.referenceInStudentPackage(ROOT), List.of());
-    Path faults =
-        installed == null
-            ? ROOT.resolve("reference-solution/src/faults")
-            : installed.seededBugFolder();
+    Labs.tryLoad(assignment.recordedName(), ROOT);
+    FaultTrial trial = new FaultTrial(assignment.referenceInStudentPackage(ROOT), List.of());
+    Path faults = assignment.seededBugFolder(ROOT);
     Solution broken = trial.broken(FaultFile.read(faults.resolve(fault + ".fault")));
     List<String> ids = List.of(tests.split(" "));
     Grading grading =

@@ -130,7 +130,7 @@ public record LiveSession(
 
   /** The lab and the number of servers of a saved run. */
   public static LiveCluster cluster(Header saved, Path root) {
-    return LiveCluster.withId(saved.scenario(), Assignment.of(saved, root).lab());
+    return LiveCluster.withId(saved.scenario(), Assignment.of(saved, root));
   }
 
   /** The steps up to a time. */
@@ -242,7 +242,7 @@ public record LiveSession(
     // wrong, simulate again up to that result, so that the run stops there.
     int wrongResultId =
         run.failure()
-            .filter(violation -> cluster.assignment().part() == Part.B)
+            .filter(violation -> cluster.assignment() == Part.B)
             .map(Finding::at)
             .orElse(TraceEvent.NONE);
     return run.events().stream()

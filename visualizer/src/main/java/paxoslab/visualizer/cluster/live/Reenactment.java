@@ -151,9 +151,9 @@ public record Reenactment(
     if (!run.trace().header().lab().isEmpty()) {
       return Assignment.of(run.trace().header(), root);
     } else if (run.hasClients()) {
-      return Assignment.of(Part.B);
+      return Part.B;
     }
-    return Assignment.of(run.where(TraceEvent.Disk.class::isInstance).isEmpty() ? Part.A : Part.D);
+    return run.where(TraceEvent.Disk.class::isInstance).isEmpty() ? Part.A : Part.D;
   }
 
   /**

@@ -13,8 +13,6 @@ import paxoslab.cli.run.FaultsCommand;
 import paxoslab.faults.DemoBug;
 import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultFileException;
-import paxoslab.faults.FaultTrial;
-import paxoslab.lab.InstalledLab;
 import paxoslab.solution.SolutionException;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
@@ -44,9 +42,9 @@ final class SeededBugLines {
   static @Nullable BugDiff find(
       String name, Map<String, String> runFiles, Header header, Path root) {
     try {
-      InstalledLab lab = header.lab().isEmpty() ? null : Assignment.of(header, root).lab();
-      Path catalogue = lab == null ? FaultsCommand.catalogue(root) : lab.seededBugFolder();
-      return diff(FaultFile.read(catalogue.resolve(name + ".fault")), runFiles, lab, root);
+      Assignment assignment = Assignment.of(header, root);
+      Path file = assignment.seededBugFolder(root).resolve(name + ".fault");
+      return diff(FaultFile.read(file), runFiles, assignment, root);
     } catch (FaultFileException | SolutionException e) {
       // A run can be viewed after its bug was removed, and in a tree without the reference.
       return null;
@@ -60,7 +58,7 @@ final class SeededBugLines {
     }
     try {
       FaultFile bug = DemoBug.read(FaultsCommand.catalogue(root)).fault();
-      BugDiff diff = diff(bug, runFiles, /* lab= */ null, root);
+      BugDiff diff = diff(bug, runFiles, Part.A, root);
       return diff.pages().isEmpty() ? null : diff;
     } catch (IOException | FaultFileException | SolutionException e) {
       // A student's tree has no demo, but may have a folder of that name.
@@ -70,12 +68,9 @@ final class SeededBugLines {
 
   /** The diff is empty if the run used another version of a file that the bug changes. */
   private static BugDiff diff(
-      FaultFile bug, Map<String, String> runFiles, @Nullable InstalledLab lab, Path root) {
-    Map<String, String> reference =
-        lab == null
-            ? FaultTrial.student(
-                Assignment.of(Part.valueOf(bug.part())).sources("reference", root).files())
-            : lab.referenceInStudentPackage(root).files();
+      FaultFile bug, Map<String, String> runFiles, Assignment assignment, Path root) {
+    Assignment ofBug = assignment instanceof Part ? Part.valueOf(bug.part()) : assignment;
+    Map<String, String> reference = ofBug.referenceInStudentPackage(root).files();
     List<LineDiff> changes = new ArrayList<>();
     for (Map.Entry<String, String> buggy : new TreeMap<>(bug.apply(reference)).entrySet()) {
       String correct = reference.getOrDefault(buggy.getKey(), "");
