@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Place;
 
 /**
@@ -30,7 +33,8 @@ final class PollFilter {
     boolean lacksFailingLine = !ran(kept, failingLine);
     for (List<RecordedLine> poll : polls) {
       if ((lacksFailingLine && ran(poll, failingLine))
-          || (selectedEvent instanceof TraceEvent.Result result && returned(poll.get(0), result))
+          || (selectedEvent instanceof TraceEvent.PeerAnswer result
+              && returned(poll.get(0), result))
           || poll.stream().anyMatch(line -> !line.writes().isEmpty())) {
         kept.addAll(poll);
       }
@@ -42,9 +46,16 @@ final class PollFilter {
     return lines.stream().anyMatch(line -> line.place().equals(place));
   }
 
-  private static boolean returned(RecordedLine entry, TraceEvent.Result result) {
-    String seq = String.valueOf(result.seq());
-    return entry.method().name().equals(result.op())
-        && entry.arguments().allMatch(argument -> argument.text().equals(seq));
+  private static boolean returned(RecordedLine entry, TraceEvent.PeerAnswer result) {
+    String method = entry.method().name();
+    return switch (result) {
+      case StatusIs status ->
+          method.equals("status")
+              && entry
+                  .arguments()
+                  .allMatch(argument -> argument.text().equals(String.valueOf(status.seq())));
+      case MinIs _ -> method.equals("min");
+      case MaxIs _ -> method.equals("max");
+    };
   }
 }

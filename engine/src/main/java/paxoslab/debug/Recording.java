@@ -321,8 +321,8 @@ public final class Recording {
   /** The simulator polls the status of many instances, so only the event's instance counts. */
   private int lastExecution(List<RecordedLine> lines, Place place, int event) {
     String instance =
-        run.event(event).orElse(null) instanceof TraceEvent.Result result && result.fate() != null
-            ? String.valueOf(result.seq())
+        run.event(event).orElse(null) instanceof TraceEvent.StatusIs status
+            ? String.valueOf(status.seq())
             : null;
     int last = -1;
     boolean pollsOtherInstance = false;

@@ -1,6 +1,5 @@
 package paxoslab.diagnose;
 
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -14,9 +13,17 @@ import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
 import paxoslab.api.SeqReply;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.Invoke;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.PeerAnswer;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Return;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Brief;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
@@ -55,28 +62,48 @@ public final class EventText {
   /** The event as a sentence without a full stop: {@code p1 promises ballot 3 to p0; …}. */
   public String sentence(TraceEvent event) {
     String who = name(event.peer());
-    if (event instanceof Send s) {
-      String request = inSentence(s, " #");
-      String to = s.to() == s.from() ? "itself" : name(s.to());
-      return request.endsWith("?")
-          ? "%s asks %s: %s".formatted(who, to, request)
-          : "%s sends %s to %s".formatted(who, request, name(s.to()));
-    } else if (event instanceof TraceEvent.Deliver d) {
-      return "%s gets %s from %s".formatted(who, requestOf(event), name(d.from()));
-    } else if (event instanceof Reply r) {
-      return who + replied(r);
-    } else if (event instanceof TraceEvent.DeliverReply d) {
-      String outcome = index.reply(event).map(this::label).orElse("unknown");
-      return "%s gets %s's reply to %s: %s"
-          .formatted(who, name(d.from()), requestOf(event), outcome);
-    } else if (event instanceof TraceEvent.Drop d) {
-      return dropped(d);
-    } else if (event instanceof TraceEvent.Duplicate) {
-      return "the network makes a duplicate of " + route(event);
-    } else if (event instanceof TraceEvent.Timeout) {
-      return who + "'s call times out: " + route(event);
-    }
-    return local(event, who);
+    return switch (event) {
+      case Send send -> sent(send);
+      case TraceEvent.Deliver d ->
+          "%s gets %s from %s".formatted(who, requestOf(event), name(d.from()));
+      case Reply reply -> who + replied(reply);
+      case TraceEvent.DeliverReply d -> {
+        String outcome = index.reply(event).map(this::label).orElse("unknown");
+        yield "%s gets %s's reply to %s: %s"
+            .formatted(who, name(d.from()), requestOf(event), outcome);
+      }
+      case TraceEvent.Drop drop -> dropped(drop);
+      case TraceEvent.Duplicate _ -> "the network makes a duplicate of " + route(event);
+      case TraceEvent.Timeout _ -> who + "'s call times out: " + route(event);
+      case TraceEvent.Call c ->
+          c.cause() == TraceEvent.NONE
+              ? "the application calls %s at %s".formatted(call(c), who)
+              : "%s calls %s of its peer".formatted(who, call(c));
+      case Return result -> "%s's %s %s".formatted(who, result.op(), answer(result));
+      case PeerAnswer result -> "%s returns %s = %s".formatted(who, asked(result), answer(result));
+      case TraceEvent.Timer _ -> "a timer fires on " + who;
+      case TraceEvent.Partition partition -> index.partition(partition.cut());
+      case TraceEvent.Heal _ -> "the network is healed";
+      case TraceEvent.Deaf d ->
+          who + (d.deaf() ? " hears no requests from now on" : " hears requests again");
+      case TraceEvent.Kill _ -> who + " crashes";
+      case TraceEvent.Restart r ->
+          who + (r.memory() ? " resumes with its state" : " restarts (volatile state lost)");
+      case TraceEvent.Disk disk -> who + onDisk(disk);
+      case TraceEvent.Log log ->
+          who + (log.isClaim() ? " " : " logs: ") + Brief.oneLine(log.text());
+      case TraceEvent.Note note ->
+          (note.peer() == TraceEvent.NONE ? "" : who + " ") + Brief.oneLine(note.shown(this::name));
+    };
+  }
+
+  private String sent(Send send) {
+    String who = name(send.from());
+    String request = inSentence(send, " #");
+    String to = send.to() == send.from() ? "itself" : name(send.to());
+    return request.endsWith("?")
+        ? "%s asks %s: %s".formatted(who, to, request)
+        : "%s sends %s to %s".formatted(who, request, name(send.to()));
   }
 
   /** The moment at which an event came to its peer: {@code when it handled prepare 3 from p0}. */
@@ -97,38 +124,6 @@ public final class EventText {
     return event instanceof TraceEvent.Call c
         ? "when %s was called".formatted(call(c))
         : "when it resumed after a wait";
-  }
-
-  private String local(TraceEvent event, String who) {
-    if (event instanceof TraceEvent.Call c) {
-      return c.cause() == TraceEvent.NONE
-          ? "the application calls %s at %s".formatted(call(c), who)
-          : "%s calls %s of its peer".formatted(who, call(c));
-    } else if (event instanceof Result r) {
-      return r.isStores()
-          ? "%s's %s %s".formatted(who, r.op(), answer(r))
-          : "%s returns %s = %s".formatted(who, asked(r), answer(r));
-    } else if (event instanceof TraceEvent.Timer) {
-      return "a timer fires on " + who;
-    } else if (event instanceof TraceEvent.Partition partition) {
-      return index.partition(partition.cut());
-    } else if (event instanceof TraceEvent.Heal) {
-      return "the network is healed";
-    } else if (event instanceof TraceEvent.Deaf d) {
-      return who + (d.deaf() ? " hears no requests from now on" : " hears requests again");
-    } else if (event instanceof TraceEvent.Kill) {
-      return who + " crashes";
-    } else if (event instanceof TraceEvent.Restart r) {
-      return who + (r.memory() ? " resumes with its state" : " restarts (volatile state lost)");
-    } else if (event instanceof TraceEvent.Disk d) {
-      return who + onDisk(d);
-    } else if (event instanceof TraceEvent.Log log) {
-      return who + (log.isClaim() ? " " : " logs: ") + Brief.oneLine(log.text());
-    } else if (event instanceof TraceEvent.Note note) {
-      return (note.peer() == TraceEvent.NONE ? "" : who + " ")
-          + Brief.oneLine(note.shown(this::name));
-    }
-    throw new IllegalArgumentException("no words for " + event);
   }
 
   private String onDisk(TraceEvent.Disk d) {
@@ -270,32 +265,33 @@ public final class EventText {
   }
 
   /** A call of the application: {@code start(0, "a")}. */
-  String call(TraceEvent.Call c) {
-    if (c.isStores()) {
-      return StoreText.call(c);
-    }
-    return c.value() == null
-        ? "%s(%d)".formatted(c.op(), c.seq())
-        : "%s(%d, %s)".formatted(c.op(), c.seq(), values.apply(c.value()));
+  String call(TraceEvent.Call call) {
+    return switch (call) {
+      case Start start -> "start(%d, %s)".formatted(start.seq(), values.apply(start.value()));
+      case Done done -> "done(%d)".formatted(done.seq());
+      case Invoke invoke -> StoreText.call(invoke);
+    };
   }
 
   /** The application's question: {@code status(0)}. */
-  String asked(Result r) {
-    if (r.isStores()) {
-      return r.op();
-    }
-    return r.op().equals("status") ? "status(%d)".formatted(r.seq()) : r.op() + "()";
+  String asked(Result result) {
+    return switch (result) {
+      case StatusIs status -> "status(%d)".formatted(status.seq());
+      case MinIs _ -> "min()";
+      case MaxIs _ -> "max()";
+      case Return end -> end.op();
+    };
   }
 
   /** The answer to it: {@code CHOSEN "a"}. */
-  String answer(Result r) {
-    if (r.isStores()) {
-      return r.value() == null ? "returns" : "returns " + values.apply(r.value());
-    } else if (!r.op().equals("status")) {
-      return String.valueOf(r.number());
-    }
-    String fate = Objects.requireNonNull(r.fate()).name();
-    return r.value() == null ? fate : fate + " " + values.apply(r.value());
+  String answer(Result result) {
+    return switch (result) {
+      case StatusIs status ->
+          status.fate() + (status.value() == null ? "" : " " + values.apply(status.value()));
+      case MinIs min -> String.valueOf(min.number());
+      case MaxIs max -> String.valueOf(max.number());
+      case Return end -> end.value() == null ? "returns" : "returns " + values.apply(end.value());
+    };
   }
 
   /** The request with its way: {@code accept 3 "a" from p0 to p1}. */

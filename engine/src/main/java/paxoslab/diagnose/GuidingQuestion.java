@@ -57,7 +57,7 @@ public final class GuidingQuestion {
         Optional.ofNullable(event).flatMap(index::request).map(TraceEvent.Send::msg).orElse(null);
     int ballot = request == null ? TraceEvent.NONE : Messages.ballot(request);
     int instanceOfResult =
-        event instanceof TraceEvent.Result result ? result.seq() : TraceEvent.NONE;
+        event instanceof TraceEvent.StatusIs status ? status.seq() : TraceEvent.NONE;
     int instance = request == null ? instanceOfResult : Messages.seq(request);
     String peer = finding.peer() < 0 ? "the peer" : index.name(finding.peer());
     return template(finding, StoreChecks.hasClients(index.header))

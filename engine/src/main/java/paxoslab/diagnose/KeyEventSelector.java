@@ -14,7 +14,8 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Invoke;
+import paxoslab.trace.TraceEvent.Return;
 import paxoslab.util.Phrases;
 
 /**
@@ -79,9 +80,9 @@ final class KeyEventSelector {
   }
 
   /** Finds a result's call, because the result's row shows neither arguments nor start time. */
-  private static Optional<Call> callOf(TraceEvent event, Trace trace) {
-    return event instanceof TraceEvent.Result result
-        ? RunIndex.eventsOfType(trace.events(), Call.class)
+  private static Optional<Invoke> callOf(TraceEvent event, Trace trace) {
+    return event instanceof Return result
+        ? RunIndex.eventsOfType(trace.events(), Invoke.class)
             .filter(call -> call.id() < result.id() && call.peer() == result.peer())
             .filter(call -> call.seq() == result.seq() && call.op().equals(result.op()))
             .reduce((earlier, later) -> later)

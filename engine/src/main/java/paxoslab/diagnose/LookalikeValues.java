@@ -76,9 +76,13 @@ final class LookalikeValues {
     TraceEvent event = index.event(row.id()).orElse(null);
     if (event == null) {
       return Stream.empty();
-    } else if (event instanceof TraceEvent.Call call) {
-      return call.isStores() ? call.arguments().stream() : Stream.ofNullable(call.value());
-    } else if (event instanceof TraceEvent.Result result) {
+    } else if (event instanceof TraceEvent.Invoke call) {
+      return call.arguments().stream();
+    } else if (event instanceof TraceEvent.Start start) {
+      return Stream.of(start.value());
+    } else if (event instanceof TraceEvent.StatusIs status) {
+      return Stream.ofNullable(status.value());
+    } else if (event instanceof TraceEvent.Return result) {
       return Stream.ofNullable(result.value());
     } else if (event instanceof TraceEvent.Disk write) {
       return Stream.ofNullable(write.value());

@@ -25,8 +25,8 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
@@ -106,7 +106,8 @@ final class OperationHistory {
     boolean isAboutOperations =
         finding.law() == null
             || evidence.stream()
-                .anyMatch(event -> event instanceof TraceEvent.Call || event instanceof Result);
+                .anyMatch(event ->
+                    event instanceof TraceEvent.Call || event instanceof TraceEvent.Result);
     return involved.stream()
         .skip(Math.max(0, involved.size() - (isAboutOperations ? most : 0)))
         .sorted(
@@ -153,8 +154,8 @@ final class OperationHistory {
 
   private boolean isInLog(TraceEvent event) {
     return store != null
-        && ((event instanceof Result result && result.isChosen())
-            || (event instanceof TraceEvent.Call call && call.op().equals("done")));
+        && ((event instanceof StatusIs result && result.isChosen())
+            || event instanceof TraceEvent.Done);
   }
 
   String text(Set<Block.Cut> cuts) {
@@ -264,7 +265,7 @@ final class OperationHistory {
 
   private List<Row> outcomeRows(ClientOperation operation) {
     List<Row> rows = new ArrayList<>();
-    List<Result> decisions = decisions(operation);
+    List<StatusIs> decisions = decisions(operation);
     if (!decisions.isEmpty()) {
       List<String> instances =
           decisions.stream()
@@ -276,7 +277,7 @@ final class OperationHistory {
       }
       rows.add(
           new Row(
-              decisions.stream().mapToInt(Result::id).min().orElseThrow(),
+              decisions.stream().mapToInt(StatusIs::id).min().orElseThrow(),
               "chosen in instance"
                   + (decisions.size() == 1 ? " " : "s ")
                   + Phrases.joinWithAnd(instances)
@@ -312,13 +313,13 @@ final class OperationHistory {
   }
 
   /** The first report of each Paxos instance that chose an operation, the lowest first. */
-  private List<Result> decisions(ClientOperation operation) {
+  private List<StatusIs> decisions(ClientOperation operation) {
     if (store != null) {
       return store.decisionsOf(operation);
     }
     Set<Value> proposals = new HashSet<>();
     List<Send> requests = operation.sends().stream().filter(StoreText::hasOpId).limit(1).toList();
-    return RunIndex.eventsOfType(past, Result.class)
+    return RunIndex.eventsOfType(past, StatusIs.class)
         .filter(result ->
             result.isChosen()
                 && result.id() > operation.call().id()
@@ -349,19 +350,19 @@ final class OperationHistory {
     Set<Integer> instances = new LinkedHashSet<>();
     Set<Integer> repeats = new HashSet<>();
     for (ClientOperation operation : involved) {
-      List<Integer> chosenIn = store.decisionsOf(operation).stream().map(Result::seq).toList();
+      List<Integer> chosenIn = store.decisionsOf(operation).stream().map(StatusIs::seq).toList();
       chosenIn.stream().limit(2).forEach(instances::add);
       chosenIn.stream().skip(1).forEach(repeats::add);
     }
     for (TraceEvent event : evidence) {
-      if (event instanceof Result decision && decision.isChosen()) {
+      if (event instanceof StatusIs decision && decision.isChosen()) {
         instances.add(decision.seq());
-      } else if (event instanceof TraceEvent.Call call && !call.isStores()) {
+      } else if (event instanceof TraceEvent.PeerCall call) {
         instances.add(call.seq());
       }
     }
     instances.addAll(firstNotDone);
-    NavigableMap<Integer, Result> decisions = store.decisions();
+    NavigableMap<Integer, StatusIs> decisions = store.decisions();
     instances.retainAll(decisions.keySet());
     // If there is room, the instances between these follow, or else the latest ones.
     Set<Integer> others =

@@ -78,8 +78,8 @@ record QuorumSummary(EventText eventText, int majority) {
   }
 
   private static int instance(TraceEvent event, TraceIndex index) {
-    if (event instanceof TraceEvent.Result result) {
-      return result.seq();
+    if (event instanceof TraceEvent.StatusIs status) {
+      return status.seq();
     }
     return index.request(event).map(send -> Messages.seq(send.msg())).orElse(TraceEvent.NONE);
   }

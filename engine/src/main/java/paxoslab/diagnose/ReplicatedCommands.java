@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Invoke;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
 import paxoslab.wire.LabRequest;
@@ -74,9 +74,9 @@ final class ReplicatedCommands {
   ReplicatedCommands(Trace trace) {
     this.hasReplicaGroups = !trace.header().groups().isEmpty();
     this.serverCount = trace.header().peers();
-    Map<Integer, Call> latestCallByClient = new HashMap<>();
+    Map<Integer, Invoke> latestCallByClient = new HashMap<>();
     for (TraceEvent event : trace.events()) {
-      if (event instanceof Call call && call.isStores()) {
+      if (event instanceof Invoke call) {
         // A client begins an operation, to which its following requests belong.
         latestCallByClient.put(call.peer(), call);
       } else if (hasReplicaGroups

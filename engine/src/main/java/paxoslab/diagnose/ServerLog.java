@@ -6,7 +6,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import paxoslab.api.ChooseArgs;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.PeerCall;
+import paxoslab.trace.TraceEvent.Start;
 
 /**
  * What a trace shows of a server's Paxos log. The only sign that the server has applied an instance
@@ -18,8 +20,8 @@ import paxoslab.trace.TraceEvent.Call;
  */
 public record ServerLog(
     NavigableMap<Integer, TraceEvent> learned,
-    NavigableMap<Integer, Call> starts,
-    List<Call> dones) {
+    NavigableMap<Integer, Start> starts,
+    List<Done> dones) {
   private static final int MAX_RANGES = 4;
   private static final int MAX_DONES = 3;
 
@@ -32,13 +34,12 @@ public record ServerLog(
           && run.request(event).map(TraceEvent.Send::msg).orElse(null)
               instanceof ChooseArgs choose) {
         log.learned.putIfAbsent(choose.seq(), event);
-      } else if (event instanceof TraceEvent.Result status && status.isChosen()) {
+      } else if (event instanceof TraceEvent.StatusIs status && status.isChosen()) {
         log.learned.putIfAbsent(status.seq(), event);
-      } else if (event instanceof Call call && call.seq() >= 0 && call.at() != null) {
-        if (call.op().equals("done")) {
-          log.dones.add(call);
-        } else {
-          log.starts.putIfAbsent(call.seq(), call);
+      } else if (event instanceof PeerCall call && call.seq() >= 0 && call.at() != null) {
+        switch (call) {
+          case Start start -> log.starts.putIfAbsent(start.seq(), start);
+          case Done done -> log.dones.add(done);
         }
       }
     }
@@ -47,7 +48,7 @@ public record ServerLog(
 
   /** The lowest instance that no call of done covers. */
   public int firstNotDone() {
-    return dones.stream().mapToInt(Call::seq).max().orElse(-1) + 1;
+    return dones.stream().mapToInt(Done::seq).max().orElse(-1) + 1;
   }
 
   /** Such as {@code knows instances 0 to 4 and 6, and has called done(3), done(4)}. */

@@ -14,7 +14,8 @@ import paxoslab.api.KvResult;
 import paxoslab.api.PutArgs;
 import paxoslab.api.PutReply;
 import paxoslab.api.Request;
-import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Invoke;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
 import paxoslab.wire.FieldLabel;
@@ -129,10 +130,15 @@ public final class StoreText {
   }
 
   /** Formats an application's call to a client: {@code append(k, "a")}. */
-  public static String call(Call call) {
+  @Deprecated
+  public static String call(TraceEvent.Call call) {
+    return call((Invoke) call);
+  }
+
+  public static String call(Invoke call) {
     // A call stores its first string as the key, but a sole argument may be a value: write("a").
     boolean hasKey = call.arguments().size() > 1 || call.op().equals("get");
-    String key = hasKey && call.key() != null ? call.key() : "";
+    String key = hasKey ? call.key() : "";
     return Stream.concat(
             Stream.of(key).filter(text -> !text.isEmpty()).map(StoreText::formatKey),
             call.arguments().stream().skip(key.isEmpty() ? 0 : 1).map(Brief::of))

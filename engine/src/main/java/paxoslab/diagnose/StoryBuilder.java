@@ -231,11 +231,12 @@ final class StoryBuilder {
 
   /** True for a call by the application, a decision, or a client's result or timeout. */
   private boolean isApplicationEvent(TraceEvent event) {
-    if (event instanceof TraceEvent.Call call) {
+    if (event instanceof TraceEvent.PeerCall call) {
       return !hasNoEffect(call);
-    } else if (event instanceof TraceEvent.Result result) {
-      boolean completesClientOperation = result.isStores();
-      return result.value() != null || completesClientOperation;
+    } else if (event instanceof TraceEvent.StatusIs status) {
+      return status.value() != null;
+    } else if (event instanceof TraceEvent.Invoke || event instanceof TraceEvent.Return) {
+      return true;
     }
     boolean atClient = event.peer() >= eventText.index.header.peers();
     return event instanceof Timeout && atClient;
@@ -379,9 +380,8 @@ final class StoryBuilder {
   }
 
   /** True for a call such as the done(-1) of a starting server, which has no effect. */
-  private static boolean hasNoEffect(TraceEvent.Call call) {
-    boolean isPaxosCall = !call.isStores();
-    return isPaxosCall && call.seq() < 0;
+  private static boolean hasNoEffect(TraceEvent.PeerCall call) {
+    return call.seq() < 0;
   }
 
   /**

@@ -8,8 +8,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Invoke;
+import paxoslab.trace.TraceEvent.Return;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
@@ -34,11 +34,11 @@ public final class ClientLog {
 
   /** Adds an event; returns the operation that it completes, or null. */
   @Nullable ClientOperation on(TraceEvent event) {
-    if (event instanceof Call call && call.isStores()) {
+    if (event instanceof Invoke call) {
       ClientOperation operation = new ClientOperation(call, run);
       pendingByClient.put(call.peer(), operation);
       operations.add(operation);
-    } else if (event instanceof Result result && result.isStores()) {
+    } else if (event instanceof Return result) {
       ClientOperation operation = pendingByClient.remove(result.peer());
       if (operation != null) {
         operation.result = result;

@@ -12,12 +12,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Drop;
+import paxoslab.trace.TraceEvent.Invoke;
 import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Return;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.Messages;
@@ -28,19 +28,19 @@ public final class ClientOperation {
   /** The names of the request fields that identify an operation. */
   static final List<String> ID_FIELDS = List.of("opId", "clientId");
 
-  private final Call call;
+  private final Invoke call;
   private final RunIndex run;
 
   // ClientLog fills in these two fields as the run's events arrive.
   final List<Send> sends = new ArrayList<>();
-  @Nullable Result result;
+  @Nullable Return result;
 
-  ClientOperation(Call call, RunIndex run) {
+  ClientOperation(Invoke call, RunIndex run) {
     this.call = call;
     this.run = run;
   }
 
-  public Call call() {
+  public Invoke call() {
     return call;
   }
 
@@ -145,7 +145,7 @@ public final class ClientOperation {
   }
 
   /** The result of a complete operation. */
-  public Result result() {
+  public Return result() {
     return Objects.requireNonNull(result, "the operation is in progress");
   }
 

@@ -22,6 +22,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Return;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Value;
 
@@ -382,7 +383,7 @@ public abstract class ClientResultChecks {
       @Nullable Send blamedRequest,
       String text,
       List<TraceEvent> evidence) {
-    Result result = operation.result();
+    Return result = operation.result();
     Reply reply = lastReply(operation);
     List<Integer> evidenceIds =
         Stream.concat(evidence.stream(), Stream.of(reply, result))
@@ -402,9 +403,9 @@ public abstract class ClientResultChecks {
   }
 
   /** The non-empty strings in the arguments of the evidence's calls, and in the result. */
-  private static List<String> stringValues(List<TraceEvent> evidence, Result result) {
+  private static List<String> stringValues(List<TraceEvent> evidence, Return result) {
     Stream<Value> written =
-        RunIndex.eventsOfType(evidence, TraceEvent.Call.class)
+        RunIndex.eventsOfType(evidence, TraceEvent.Invoke.class)
             .flatMap(call -> call.arguments().stream());
     return Stream.concat(written, Stream.ofNullable(result.value()))
         .flatMap(

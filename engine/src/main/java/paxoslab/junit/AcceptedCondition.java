@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.AcceptReply;
-import paxoslab.api.Fate;
 import paxoslab.scenario.WaitCondition;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -64,7 +63,7 @@ final class AcceptedCondition implements WaitCondition {
       inFlight.remove(reply.rpc());
     } else if (event instanceof TraceEvent.Timeout timeout) {
       inFlight.remove(timeout.rpc());
-    } else if (event instanceof TraceEvent.Result status && status.fate() == Fate.CHOSEN) {
+    } else if (event instanceof TraceEvent.StatusIs status && status.isChosen()) {
       decided |= status.seq() == seq;
     } else if (event instanceof TraceEvent.Reply reply
         && reply.msg() instanceof AcceptReply acceptReply

@@ -21,9 +21,9 @@ import paxoslab.trace.DiskRecords;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.wire.Value;
 
 /** The peers' disks in a test: their speed, their syncs and their contents. */
@@ -98,7 +98,7 @@ public final class PeerDisks {
   private Set<Value> stringsProposedBelow(int min) {
     Map<Value, Integer> highestInstance = new HashMap<>();
     for (TraceEvent event : supervisor.events()) {
-      if (event instanceof Call start && start.value() instanceof Value.Text text) {
+      if (event instanceof Start start && start.value() instanceof Value.Text text) {
         highestInstance.merge(text, start.seq(), Math::max);
       }
     }

@@ -118,9 +118,7 @@ final class ResourceChecks {
   private long endOfCleanup() {
     long latestCause =
         supervisor.events().stream()
-            .filter(event ->
-                (event instanceof TraceEvent.Result result && result.op().equals("min"))
-                    || (event instanceof TraceEvent.Call call && call.op().equals("start")))
+            .filter(event -> event instanceof TraceEvent.MinIs || event instanceof TraceEvent.Start)
             .mapToLong(TraceEvent::t)
             .max()
             .orElse(0);

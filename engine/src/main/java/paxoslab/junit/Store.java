@@ -122,7 +122,7 @@ public final class Store extends Service<KvClient> {
     // A test polls this while a server lags, so each event is read only once.
     List<TraceEvent> events = supervisor.events();
     for (; eventsRead < events.size(); eventsRead++) {
-      if (events.get(eventsRead) instanceof TraceEvent.Call call && call.op().equals("done")) {
+      if (events.get(eventsRead) instanceof TraceEvent.Done call) {
         doneByServer.merge(call.peer(), call.seq(), Math::max);
       }
     }

@@ -15,10 +15,11 @@ import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Invoke;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Return;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
 import paxoslab.wire.LabReply;
@@ -38,18 +39,18 @@ final class CandidateCauses {
   private final RunIndex run;
 
   /** Each client's latest operation. */
-  private final Map<Integer, Call> latestCalls = new HashMap<>();
+  private final Map<Integer, Invoke> latestCalls = new HashMap<>();
 
   /** For each client, the id of the event at which its last operation returned. */
   private final Map<Integer, Integer> lastReturnIds = new HashMap<>();
 
   /** The operation for which a client sent each request. */
-  private final Map<Integer, Call> callsBySendId = new HashMap<>();
+  private final Map<Integer, Invoke> callsBySendId = new HashMap<>();
 
   /** A suspected violation, and the reply that it affected; null if the event wasn't a reply. */
   private record SuspectReply(@Nullable Reply reply, Supplier<Finding> violation) {}
 
-  private final Map<Call, List<SuspectReply>> suspectReplies = new HashMap<>();
+  private final Map<Invoke, List<SuspectReply>> suspectReplies = new HashMap<>();
 
   /** A suspected cause of an index exception, kept until the node next sends to the other one. */
   private record SuspectIndex(int node, int other, Supplier<Finding> violation) {}
@@ -62,10 +63,10 @@ final class CandidateCauses {
 
   /** Tracks which client operation each request belongs to. Receives every event of the run. */
   void on(TraceEvent event) {
-    // isStores() selects the calls and results of clients, as opposed to those of Paxos peers.
-    if (event instanceof Call call && call.isStores()) {
+
+    if (event instanceof Invoke call) {
       latestCalls.put(call.peer(), call);
-    } else if (event instanceof Result result && result.isStores()) {
+    } else if (event instanceof Return result) {
       lastReturnIds.put(result.peer(), result.id());
     } else if (event instanceof Send send && latestCalls.containsKey(send.from())) {
       callsBySendId.put(send.id(), latestCalls.get(send.from()));
@@ -76,7 +77,7 @@ final class CandidateCauses {
   }
 
   /** The client operation to which a message belongs; empty for a message between servers. */
-  Optional<Call> operation(TraceEvent message) {
+  Optional<Invoke> operation(TraceEvent message) {
     return run.request(message).map(send -> callsBySendId.get(send.id()));
   }
 
@@ -106,7 +107,7 @@ final class CandidateCauses {
    * @param other the node at the other end of the action's message
    */
   void add(TraceEvent message, int node, int other, Supplier<Finding> violation) {
-    Optional<Call> call = operation(message);
+    Optional<Invoke> call = operation(message);
     if (call.isEmpty()) {
       suspectIndexes.add(new SuspectIndex(node, other, violation));
       return;
@@ -156,9 +157,9 @@ final class CandidateCauses {
   }
 
   /** The client operation that a failure is about. The symptom is the event of the failure. */
-  private Optional<Call> failedOperation(Finding failure, @Nullable TraceEvent symptom) {
-    if (symptom instanceof Result result) {
-      return run.eventsBefore(result.id(), Call.class)
+  private Optional<Invoke> failedOperation(Finding failure, @Nullable TraceEvent symptom) {
+    if (symptom instanceof Return result) {
+      return run.eventsBefore(result.id(), Invoke.class)
           .filter(call -> call.peer() == result.peer() && call.seq() == result.seq())
           .reduce((earlier, later) -> later);
     }
@@ -191,11 +192,11 @@ final class CandidateCauses {
   }
 
   /** The operation that didn't complete in time, which is the first call in the evidence. */
-  private Optional<Call> stalledOperation(Finding finding) {
+  private Optional<Invoke> stalledOperation(Finding finding) {
     return finding.evidence().stream()
         .flatMap(id -> run.event(id).stream())
-        .filter(Call.class::isInstance)
-        .map(Call.class::cast)
+        .filter(Invoke.class::isInstance)
+        .map(Invoke.class::cast)
         .findFirst();
   }
 

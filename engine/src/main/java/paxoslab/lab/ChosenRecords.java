@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Value;
 
 /**
@@ -39,7 +39,7 @@ final class ChosenRecords {
 
   private void indexNewEvents() {
     for (; eventsRead < run.size(); eventsRead++) {
-      if (run.get(eventsRead) instanceof Result result
+      if (run.get(eventsRead) instanceof StatusIs result
           && result.isChosen()
           && result.value() != null) {
         add(result, result.value().unqualified());
@@ -47,7 +47,7 @@ final class ChosenRecords {
     }
   }
 
-  private void add(Result chosen, Value value) {
+  private void add(StatusIs chosen, Value value) {
     if (value instanceof Value.Struct record) {
       firstInstance.merge(new NodeAndRecord(chosen.peer(), record), chosen.seq(), Math::min);
     }

@@ -138,8 +138,8 @@ final class StoppedRun {
   Optional<Finding> blameEarlyForgetting() {
     boolean isForgotten =
         instance != TraceEvent.NONE
-            && RunIndex.eventsOfType(events, TraceEvent.Result.class)
-                .anyMatch(min -> min.op().equals("min") && min.number() > instance);
+            && RunIndex.eventsOfType(events, TraceEvent.MinIs.class)
+                .anyMatch(min -> min.number() > instance);
     return blameEarlierFinding(Rules.MIN_BOUND, any -> isForgotten);
   }
 

@@ -50,7 +50,7 @@ class ModelRunTest {
   private static int decided(Trace trace) {
     return (int)
         trace.events().stream()
-            .filter(e -> e instanceof TraceEvent.Result r && r.value() != null)
+            .filter(e -> e instanceof TraceEvent.StatusIs r && r.value() != null)
             .count();
   }
 

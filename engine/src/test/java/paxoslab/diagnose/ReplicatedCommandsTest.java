@@ -10,8 +10,8 @@ import paxoslab.api.SeqArgs;
 import paxoslab.config.ProjectRoot;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.TraceReader;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Encoder;
@@ -24,9 +24,7 @@ class ReplicatedCommandsTest {
     Trace trace = TraceReader.read(file).trace();
     ReplicatedCommands commands = new ReplicatedCommands(trace);
 
-    assertThat(
-            RunIndex.eventsOfType(trace.events(), Call.class)
-                .filter(call -> call.op().equals("start")))
+    assertThat(RunIndex.eventsOfType(trace.events(), Start.class))
         .map(start -> commands.value(start.value()))
         .contains("c0's append(a, \"1\")")
         .noneMatch(shown -> shown.startsWith("["));

@@ -130,8 +130,8 @@ class PlayedServersTest {
     List<TraceEvent> events = run.trace().events();
     assertThat(events)
         .filteredOn(TraceEvent.Note.class::isInstance)
-        .extracting(note -> ((TraceEvent.Note) note).text())
-        .containsExactly("The lesson plays s1"); // as in released traces
+        .extracting(note -> ((TraceEvent.Scripted) note).servers())
+        .containsExactly(List.of("s1"));
     assertThat(events)
         .filteredOn(event -> event instanceof TraceEvent.Send && event.peer() == 1)
         .extracting(TraceEvent::at)

@@ -467,8 +467,7 @@ class ReportFactsTest {
     String newer = "args.view() > stateView || args.version() > version";
     SeedRun run = mutated("backup", "BankServer.java", newer, "true", "V11");
     TraceEvent.Note begins =
-        RunIndex.eventsOfType(run.trace().events(), TraceEvent.Note.class)
-            .filter(note -> !note.scripted().isEmpty())
+        RunIndex.eventsOfType(run.trace().events(), TraceEvent.Scripted.class)
             .findFirst()
             .orElseThrow();
 

@@ -46,7 +46,7 @@ class MisappliedOperationTest {
     assertThat(found.where()).isEqualTo(WRITES);
     assertThat(events.get(found.blamed().orElseThrow().event()))
         .as("the turn in which that line ran")
-        .matches(event -> event instanceof TraceEvent.Result read && read.seq() == 1);
+        .matches(event -> event instanceof TraceEvent.StatusIs read && read.seq() == 1);
   }
 
   @Test

@@ -57,6 +57,16 @@ class TraceRoundTripTest {
 
     assertThat(TraceReader.read(dir.resolve("a.jsonl")).trace().events())
         .isEqualTo(Samples.notes());
+    // Released traces have these texts.
+    assertThat(dir.resolve("a.jsonl"))
+        .content()
+        .contains(
+            "The lesson plays p1, p2",
+            "the link from p0 to p2 is clogged",
+            "the link from p0 to p2 is open again",
+            "is paused for 1.5 s",
+            "resumes",
+            "has a slow disk: its sync takes 41 ms");
   }
 
   @Test

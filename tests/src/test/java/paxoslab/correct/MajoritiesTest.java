@@ -64,7 +64,7 @@ class MajoritiesTest {
         assertThat(count.all())
             .as(name)
             .anyMatch(it -> it.value() == null && it.ballot() == accept.n());
-      } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
+      } else if (event instanceof TraceEvent.StatusIs result && result.isChosen()) {
         assertThat(count.all())
             .as(name)
             .filteredOn(it -> it.value() != null)

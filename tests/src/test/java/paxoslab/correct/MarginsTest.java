@@ -2,7 +2,6 @@ package paxoslab.correct;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,10 +28,10 @@ class MarginsTest {
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(Styles.solution("atmostonce"), pool).run(test("F14"), 1);
       Stream<Value> proposed =
-          RunIndex.eventsOfType(run.trace().events(), TraceEvent.Call.class)
-              .map(TraceEvent.Call::value);
+          RunIndex.eventsOfType(run.trace().events(), TraceEvent.Start.class)
+              .map(TraceEvent.Start::value);
 
-      assertThat(proposed.filter(Objects::nonNull).mapToLong(Value::letters).sum())
+      assertThat(proposed.mapToLong(Value::letters).sum())
           .isBetween(1L, Encoder.MOST_LETTERS / 10L);
     }
   }

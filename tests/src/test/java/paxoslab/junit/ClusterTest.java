@@ -319,9 +319,7 @@ class ClusterTest {
     assertThat(failure.where()).startsWith("PaxosPeer.java:");
     assertThat(new RunIndex(run.trace().events()).event(failure.at()).orElseThrow())
         .isInstanceOfSatisfying(
-            TraceEvent.Result.class,
-            min ->
-                assertThat(List.of(min.peer(), min.op())).containsExactly(failure.peer(), "min"));
+            TraceEvent.MinIs.class, min -> assertThat(min.peer()).isEqualTo(failure.peer()));
   }
 
   @Test

@@ -39,9 +39,9 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.MinIs;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
 
 /**
  * Puts leaks and waste into solutions other than the reference, and compares the reports with the
@@ -110,10 +110,10 @@ class LeaksAndBudgetsTest {
 
     List<TraceEvent> events = evidence(trace);
     assertThat(events)
-        .hasExactlyElementsOfTypes(Call.class, Result.class, Send.class)
+        .hasExactlyElementsOfTypes(Start.class, MinIs.class, Send.class)
         .allMatch(event -> event.peer() == failure(trace).peer());
-    int seq = ((Call) events.get(0)).seq();
-    assertThat(((Result) events.get(1)).number()).isGreaterThan(seq);
+    int seq = ((Start) events.get(0)).seq();
+    assertThat(((MinIs) events.get(1)).number()).isGreaterThan(seq);
     assertThat(((PrepareArgs) ((Send) events.get(2)).msg()).seq()).isEqualTo(seq);
     assertThat(code(failure(trace).steps().get(0).line())).contains("env.spawn(() -> agree(seq))");
     assertThat(failure(trace).withoutLines().toString()).doesNotContain(".java");
@@ -182,7 +182,7 @@ class LeaksAndBudgetsTest {
     Trace trace = run(solution(), "O07");
 
     List<TraceEvent> events = evidence(trace);
-    assertThat(events).hasExactlyElementsOfTypes(TraceEvent.Deliver.class, Result.class);
+    assertThat(events).hasExactlyElementsOfTypes(TraceEvent.Deliver.class, MinIs.class);
     assertThat(events.get(1).peer()).isEqualTo(((TraceEvent.Deliver) events.get(0)).from());
   }
 
@@ -197,7 +197,7 @@ class LeaksAndBudgetsTest {
     List<TraceEvent> events = evidence(trace);
     Send brought = new RunIndex(trace.events()).request(events.get(0)).orElseThrow();
     assertThat(((AcceptArgs) brought.msg()).seq()).isEqualTo(4);
-    assertThat(((Result) events.get(1)).number()).isGreaterThan(4);
+    assertThat(((MinIs) events.get(1)).number()).isGreaterThan(4);
     assertThat(code(failure(trace).where())).contains("seen != 4");
     try (ChildHosts child = new ChildHosts(solution, Jail.NONE, ChildLimits.DEFAULT)) {
       assertThat(new LessonRunner(solution, pool, child).run(test("F22"), 1).trace())

@@ -89,7 +89,7 @@ class StoreGuardTest {
     SeedRun run = new LessonRunner(solution(), pool).run(lesson(), 1);
     assertThat(run.failure()).isEmpty();
     assertThat(run.trace().events())
-        .noneMatch(e -> e instanceof TraceEvent.Result r && r.op().equals("status") && r.seq() < 0);
+        .noneMatch(e -> e instanceof TraceEvent.StatusIs r && r.seq() < 0);
   }
 
   @Test

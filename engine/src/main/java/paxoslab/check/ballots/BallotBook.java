@@ -17,17 +17,19 @@ import paxoslab.trace.Header;
 import paxoslab.trace.PartialRunIndex;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.Done;
 import paxoslab.trace.TraceEvent.Drop;
 import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.PeerAnswer;
+import paxoslab.trace.TraceEvent.PeerCall;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Restart;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
@@ -45,7 +47,7 @@ import paxoslab.wire.Value;
  */
 public final class BallotBook {
   /** What a fresh peer answers to min(). */
-  private static final Result NOT_ASKED =
+  private static final MinIs NOT_ASKED =
       new MinIs(TraceEvent.NONE, 0, TraceEvent.NONE, 0, TraceEvent.NONE, null);
 
   private final Header header;
@@ -66,10 +68,10 @@ public final class BallotBook {
   private final Map<Integer, Handling> handlings = new HashMap<>();
 
   /** By peer: its last answer to min(). */
-  private final Result[] min;
+  private final MinIs[] min;
 
   /** By peer: the highest done that the application called there. */
-  private final Call[] done;
+  private final Done[] done;
 
   private int floor;
 
@@ -97,8 +99,8 @@ public final class BallotBook {
   public BallotBook(Header header) {
     this.header = header;
     this.peers = header.peers();
-    min = new Result[nodes()];
-    done = new Call[nodes()];
+    min = new MinIs[nodes()];
+    done = new Done[nodes()];
     Arrays.fill(min, NOT_ASKED);
     Arrays.fill(done, new Done(TraceEvent.NONE, 0, TraceEvent.NONE, -1));
     voted = new Handling[nodes()];
@@ -200,7 +202,7 @@ public final class BallotBook {
   }
 
   /** The prepare or accept by which a peer changed this answer, or null. */
-  public @Nullable Handling changedBy(Result result) {
+  public @Nullable Handling changedBy(StatusIs result) {
     Handling vote = voted[result.peer()];
     return vote != null && vote.deliver == result.cause() && vote.seq() == result.seq()
         ? vote
@@ -224,9 +226,9 @@ public final class BallotBook {
       received(got);
     } else if (event instanceof Drop drop) {
       handlings.remove(drop.send());
-    } else if (event instanceof Call call) {
+    } else if (event instanceof PeerCall call) {
       called(call);
-    } else if (event instanceof Result result) {
+    } else if (event instanceof PeerAnswer result) {
       told(result);
     } else if (event instanceof Disk disk) {
       durable.set(disk.peer());
@@ -321,25 +323,30 @@ public final class BallotBook {
     }
   }
 
-  private void called(Call call) {
-    if (call.op().equals("done") && call.seq() > done(call.peer())) {
-      done[call.peer()] = call;
-    } else if (call.op().equals("start")) {
-      InstanceRecord instance = instance(call.seq());
-      if (instance != null) {
-        instance.started.add(call.value());
+  private void called(PeerCall call) {
+    switch (call) {
+      case Start start -> {
+        InstanceRecord instance = instance(start.seq());
+        if (instance != null) {
+          instance.started.add(start.value());
+        }
+      }
+      case Done latest -> {
+        if (latest.seq() > done(latest.peer())) {
+          done[latest.peer()] = latest;
+        }
       }
     }
   }
 
-  private void told(Result result) {
-    if (result.op().equals("min")) {
-      min[result.peer()] = result;
+  private void told(PeerAnswer answer) {
+    if (answer instanceof MinIs latest) {
+      min[latest.peer()] = latest;
       raiseFloor();
-    } else if (result.op().equals("status")) {
-      InstanceRecord instance = instance(result.seq());
+    } else if (answer instanceof StatusIs status) {
+      InstanceRecord instance = instance(status.seq());
       if (instance != null) {
-        instance.answered(result);
+        instance.answered(status);
       }
     }
   }

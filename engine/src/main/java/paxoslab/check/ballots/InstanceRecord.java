@@ -9,8 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.api.Fate;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Value;
 
 /** One instance, as far as the run has shown it. */
@@ -29,13 +28,13 @@ public final class InstanceRecord {
   public final @Nullable Chosen[] handledChoose;
 
   /** By peer: its last answer to status. */
-  public final @Nullable Result[] status;
+  public final @Nullable StatusIs[] status;
 
   /** By peer: its first CHOSEN. */
-  public final @Nullable Result[] chosen;
+  public final @Nullable StatusIs[] chosen;
 
   /** The first CHOSEN of any peer. */
-  public @Nullable Result firstChosen;
+  public @Nullable StatusIs firstChosen;
 
   private @Nullable Accepted choice;
 
@@ -48,8 +47,8 @@ public final class InstanceRecord {
     this.seq = seq;
     this.acceptors = Stream.generate(AcceptorRecord::new).limit(nodes).toList();
     this.handledChoose = new Chosen[nodes];
-    this.status = new Result[nodes];
-    this.chosen = new Result[nodes];
+    this.status = new StatusIs[nodes];
+    this.chosen = new StatusIs[nodes];
   }
 
   /** The promises and acceptances of this peer. */
@@ -123,10 +122,10 @@ public final class InstanceRecord {
     chosen[peer] = null;
   }
 
-  void answered(Result result) {
+  void answered(StatusIs result) {
     int peer = result.peer();
     status[peer] = result;
-    if (result.fate() == Fate.CHOSEN) {
+    if (result.isChosen()) {
       chosen[peer] = chosen[peer] == null ? result : chosen[peer];
       firstChosen = firstChosen == null ? result : firstChosen;
     }

@@ -67,7 +67,7 @@ public final class MajorityTracker {
       onFirstAccept(event, round);
     } else if (event instanceof TraceEvent.Send send && send.msg() instanceof ChooseArgs choose) {
       onDecision(event, choose.seq(), choose.v());
-    } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
+    } else if (event instanceof TraceEvent.StatusIs result && result.isChosen()) {
       onDecision(event, result.seq(), result.value());
     } else if (handling != null && handling.instance != null) {
       onHandling(event, handling);

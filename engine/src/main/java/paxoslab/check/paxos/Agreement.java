@@ -3,7 +3,7 @@ package paxoslab.check.paxos;
 import java.util.Objects;
 import paxoslab.check.ballots.InstanceRecord;
 import paxoslab.rules.Rules;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Brief;
 
 /**
@@ -15,8 +15,8 @@ final class Agreement extends Monitor {
     super(Rules.AGREEMENT, run);
   }
 
-  void chosen(Result result, InstanceRecord instance) {
-    Result first = instance.firstChosen;
+  void chosen(StatusIs result, InstanceRecord instance) {
+    StatusIs first = instance.firstChosen;
     if (first != null
         && (first.peer() != result.peer() || first.id() < book.born(first.peer()))
         && !Objects.equals(first.value(), result.value())) {

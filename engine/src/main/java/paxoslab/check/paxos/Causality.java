@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
-import paxoslab.api.Fate;
 import paxoslab.api.PrepareReply;
 import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
@@ -20,11 +19,11 @@ import paxoslab.check.ballots.Handling;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
@@ -100,9 +99,9 @@ public final class Causality extends Monitor {
 
   public void on(TraceEvent event) {
     Handling handling = book.handling();
-    if (event instanceof Call call && call.op().equals("start")) {
+    if (event instanceof Start call) {
       pastOf(call.seq()).learn(call.peer(), 0, call.value());
-    } else if (event instanceof Result result && result.fate() == Fate.CHOSEN) {
+    } else if (event instanceof StatusIs result && result.isChosen()) {
       checkOutput(result.seq(), result, "reports CHOSEN", result.value());
       checkQuorum(result.seq(), result);
     } else if (event instanceof Send send && isOfAnInstance(send.msg())) {

@@ -7,7 +7,7 @@ import paxoslab.check.ballots.BallotBook;
 import paxoslab.check.ballots.Handling;
 import paxoslab.check.ballots.InstanceRecord;
 import paxoslab.rules.Rules;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Brief;
 
 /**
@@ -40,7 +40,7 @@ final class ChooseBelieved extends Monitor {
       return;
     }
     InstanceRecord.Chosen told = instance.handledChoose[peer];
-    Result status = instance.status[peer];
+    StatusIs status = instance.status[peer];
     if (told != null
         && status != null
         && status.fate() == Fate.PENDING
@@ -52,7 +52,7 @@ final class ChooseBelieved extends Monitor {
     }
   }
 
-  void answered(Result status) {
+  void answered(StatusIs status) {
     InstanceRecord.Chosen told = contradicted(book, status);
     if (told != null) {
       String now =
@@ -71,7 +71,7 @@ final class ChooseBelieved extends Monitor {
   }
 
   /** The choose that this peer has handled and that its answer is not true to, or null. */
-  static InstanceRecord.@Nullable Chosen contradicted(BallotBook book, Result status) {
+  static InstanceRecord.@Nullable Chosen contradicted(BallotBook book, StatusIs status) {
     int peer = status.peer();
     InstanceRecord instance = status.fate() == Fate.FORGOTTEN ? null : book.instance(status.seq());
     InstanceRecord.Chosen told = instance == null ? null : instance.handledChoose[peer];
@@ -81,7 +81,7 @@ final class ChooseBelieved extends Monitor {
         || book.done(peer) >= status.seq()) {
       return null;
     }
-    Result first = instance.chosen[peer];
+    StatusIs first = instance.chosen[peer];
     return first == null || first.id() == status.id() ? told : null;
   }
 }

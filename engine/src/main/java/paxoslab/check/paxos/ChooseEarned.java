@@ -18,7 +18,7 @@ import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
@@ -126,7 +126,7 @@ final class ChooseEarned extends Monitor {
       report(instance.seq, event, text, votes, Cause.LEFT_OVER);
     } else if (twice == null) {
       Cause cause = isHalf(most) && most == atAnyBallot.size() ? Cause.HALF_COUNTED : null;
-      Handling vote = event instanceof Result result ? book.changedBy(result) : null;
+      Handling vote = event instanceof StatusIs result ? book.changedBy(result) : null;
       if (vote != null && vote.isAccept() && vote.isYes()) {
         cause = Cause.TAKEN_FOR_CHOSEN;
       }

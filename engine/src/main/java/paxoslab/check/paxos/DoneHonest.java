@@ -5,7 +5,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import paxoslab.api.SeqArgs;
 import paxoslab.rules.Rules;
-import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Done;
 import paxoslab.trace.TraceEvent.Send;
 
 /**
@@ -21,7 +21,7 @@ final class DoneHonest extends Monitor {
     dones = Stream.generate(TreeSet<Integer>::new).limit(book.nodes()).toList();
   }
 
-  void called(Call done) {
+  void called(Done done) {
     TreeSet<Integer> own = dones.get(done.peer());
     own.headSet(book.floor()).clear();
     own.add(done.seq());

@@ -9,9 +9,9 @@ import paxoslab.api.Fate;
 import paxoslab.check.ballots.Handling;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
-import paxoslab.trace.TraceEvent.Call;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Messages;
 
 /**
@@ -21,18 +21,19 @@ import paxoslab.wire.Messages;
  * when the next stimulus comes.
  */
 final class ForgottenStays extends Monitor {
-  private final List<Map<Integer, Result>> fresh;
+  private final List<Map<Integer, StatusIs>> fresh;
 
   /** For each peer its last start below min(); null if the last start was a good one. */
-  private final @Nullable Call[] vain;
+  private final @Nullable Start[] vain;
 
   ForgottenStays(Run run) {
     super(Rules.FORGOTTEN_STAYS, run);
-    fresh = Stream.<Map<Integer, Result>>generate(LinkedHashMap::new).limit(book.nodes()).toList();
-    vain = new Call[book.nodes()];
+    fresh =
+        Stream.<Map<Integer, StatusIs>>generate(LinkedHashMap::new).limit(book.nodes()).toList();
+    vain = new Start[book.nodes()];
   }
 
-  void answered(Result status) {
+  void answered(StatusIs status) {
     fresh.get(status.peer()).put(status.seq(), status);
   }
 
@@ -42,9 +43,9 @@ final class ForgottenStays extends Monitor {
   }
 
   void before(int peer) {
-    Map<Integer, Result> answers = fresh.get(peer);
+    Map<Integer, StatusIs> answers = fresh.get(peer);
     int min = book.min(peer);
-    for (Result status : answers.values()) {
+    for (StatusIs status : answers.values()) {
       if ((status.fate() == Fate.FORGOTTEN) != status.seq() < min) {
         String text =
             "%s reports instance %d as %s, but its min() is %d."
@@ -55,12 +56,12 @@ final class ForgottenStays extends Monitor {
     answers.clear();
   }
 
-  void started(Call start) {
+  void started(Start start) {
     vain[start.peer()] = start.seq() < book.min(start.peer()) ? start : null;
   }
 
   void sent(Send send, String what) {
-    Call start = vain[send.from()];
+    Start start = vain[send.from()];
     if (start != null && send.cause() == start.id() && Messages.seq(send.msg()) == start.seq()) {
       String text =
           "%s was asked to start instance %d, which is below its min() of %d, and sends %s."

@@ -6,8 +6,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 
 /**
  * max() is the highest instance that this peer started or was told of, and never falls.
@@ -27,7 +28,7 @@ final class MaxLaw extends Monitor {
   }
 
   private static final class Peer {
-    @Nullable Result answer;
+    @Nullable MaxIs answer;
 
     /** The highest instance that it may count. */
     Mark known = Mark.NONE;
@@ -49,7 +50,7 @@ final class MaxLaw extends Monitor {
     peers = Stream.generate(Peer::new).limit(book.nodes()).toList();
   }
 
-  void started(Call start) {
+  void started(Start start) {
     knows(start.peer(), start.seq(), start.id());
     // After its done an application is owed nothing: a start may as well do nothing.
     if (start.seq() > book.done(start.peer())) {
@@ -80,14 +81,14 @@ final class MaxLaw extends Monitor {
     }
   }
 
-  void asked(Result status) {
+  void asked(StatusIs status) {
     Peer its = peers.get(status.peer());
     its.asked = its.asked.raisedTo(status.seq(), status.id());
   }
 
-  void answered(Result max) {
+  void answered(MaxIs max) {
     Peer its = peers.get(max.peer());
-    Result before = its.answer;
+    MaxIs before = its.answer;
     its.answer = max;
     int number = max.number();
     if (before != null && number < before.number()) {
@@ -110,7 +111,7 @@ final class MaxLaw extends Monitor {
     }
   }
 
-  private void report(Result max, String text, @Nullable Cause cause, Integer... evidence) {
+  private void report(MaxIs max, String text, @Nullable Cause cause, Integer... evidence) {
     String all = "%s returns max() = %d%s.".formatted(name(max.peer()), max.number(), text);
     report(max.peer(), max, all, List.of(evidence), cause);
   }
@@ -118,7 +119,7 @@ final class MaxLaw extends Monitor {
   /** A peer's answers are complete: it is about to be told something new. */
   void before(int peer) {
     Peer its = peers.get(peer);
-    Result answer = its.answer;
+    MaxIs answer = its.answer;
     if (answer != null && answer.number() < its.owed.seq && its.owed.seq >= book.min(peer)) {
       String still = answer.id() < its.owed.at ? " still" : "";
       String text =

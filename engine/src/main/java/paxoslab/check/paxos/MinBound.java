@@ -1,7 +1,7 @@
 package paxoslab.check.paxos;
 
 import paxoslab.rules.Rules;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.MinIs;
 
 /** min() is at most 1 + the lowest done over all peers, and never below 0. */
 final class MinBound extends Monitor {
@@ -9,7 +9,7 @@ final class MinBound extends Monitor {
     super(Rules.MIN_BOUND, run);
   }
 
-  void answered(Result min) {
+  void answered(MinIs min) {
     int slowest = book.slowest();
     int done = book.done(slowest);
     if (min.number() < 0) {
@@ -24,7 +24,7 @@ final class MinBound extends Monitor {
     }
   }
 
-  private String text(Result min, String why) {
+  private String text(MinIs min, String why) {
     return "%s returns min() = %d, but %s.".formatted(name(min.peer()), min.number(), why);
   }
 }

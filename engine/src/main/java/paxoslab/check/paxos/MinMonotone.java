@@ -2,23 +2,23 @@ package paxoslab.check.paxos;
 
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Rules;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.MinIs;
 
 /** min() never falls. */
 final class MinMonotone extends Monitor {
-  private final @Nullable Result[] before;
+  private final @Nullable MinIs[] before;
 
   MinMonotone(Run run) {
     super(Rules.MIN_MONOTONE, run);
-    before = new Result[book.nodes()];
+    before = new MinIs[book.nodes()];
   }
 
   void restarted(int peer) {
     before[peer] = null;
   }
 
-  void answered(Result min) {
-    Result last = before[min.peer()];
+  void answered(MinIs min) {
+    MinIs last = before[min.peer()];
     if (last != null && min.number() < last.number()) {
       String text =
           "%s returns min() = %d after it had returned %d."

@@ -17,7 +17,7 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Step;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
@@ -183,7 +183,7 @@ abstract class Monitor {
    * Reports an answer that contradicts a decision: with the vote that changed it, if that is what a
    * peer did in the same turn.
    */
-  final void reportAnswer(Result result, String text, Integer... evidence) {
+  final void reportAnswer(StatusIs result, String text, Integer... evidence) {
     Handling vote = book.changedBy(result);
     if (vote == null) {
       report(result.seq(), result, text + '.', evidence);
@@ -230,9 +230,8 @@ abstract class Monitor {
    */
   final int startDuring(Round round, Value value) {
     for (int i = book.events.size() - 1; i >= 0 && book.events.get(i).id() > round.began; i--) {
-      if (book.events.get(i) instanceof TraceEvent.Call call
+      if (book.events.get(i) instanceof TraceEvent.Start call
           && call.peer() == round.proposer
-          && call.op().equals("start")
           && call.seq() == round.instance.seq
           && value.equals(call.value())) {
         return call.id();

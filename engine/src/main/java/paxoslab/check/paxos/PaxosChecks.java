@@ -6,7 +6,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
-import paxoslab.api.Fate;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.api.SeqArgs;
@@ -21,10 +20,17 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.PeerCall;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Return;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.trace.TraceEvent.Timer;
 import paxoslab.wire.Value;
@@ -264,37 +270,38 @@ public final class PaxosChecks {
   /** Handles an application's call of {@code start} or {@code done}. */
   private void onCall(Call call) {
     quietWhenDone.disturb(call);
-    if (call.isStores()) {
-      return; // This is a client's call of the key-value store, not a call of Paxos.
+    if (!(call instanceof PeerCall peerCall)) {
+      return;
     }
     // A call with a cause happens within a turn, whose results are still to come.
     if (call.cause() == TraceEvent.NONE) {
       checkPreviousTurn(call.peer());
     }
     stable.told(call);
-    if (call.op().equals("done")) {
-      doneHonest.called(call);
-    } else {
-      maxLaw.started(call);
-      forgottenStays.started(call);
+    switch (peerCall) {
+      case Done done -> doneHonest.called(done);
+      case Start start -> {
+        maxLaw.started(start);
+        forgottenStays.started(start);
+      }
     }
   }
 
   private void onResult(Result result) {
     quietWhenDone.disturb(result);
-    switch (result.op()) {
-      case "status" -> onStatus(result, book.instance(result.seq()));
-      case "min" -> {
-        minBound.answered(result);
-        minMonotone.answered(result);
+    switch (result) {
+      case StatusIs status -> onStatus(status, book.instance(status.seq()));
+      case MinIs min -> {
+        minBound.answered(min);
+        minMonotone.answered(min);
       }
-      case "max" -> maxLaw.answered(result);
-      default -> {} // A client's operation is complete.
+      case MaxIs max -> maxLaw.answered(max);
+      case Return _ -> {}
     }
   }
 
-  private void onStatus(Result status, @Nullable InstanceRecord instance) {
-    boolean chosen = status.fate() == Fate.CHOSEN;
+  private void onStatus(StatusIs status, @Nullable InstanceRecord instance) {
+    boolean chosen = status.isChosen();
     if (chosen && instance != null) {
       valueProposed.chosen(status, instance);
       Value value = status.value();

@@ -6,7 +6,7 @@ import paxoslab.api.Fate;
 import paxoslab.check.ballots.InstanceRecord;
 import paxoslab.rules.Rules;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Brief;
 
 /** CHOSEN never changes at a peer, except to FORGOTTEN. */
@@ -25,12 +25,12 @@ final class Stable extends Monitor {
   }
 
   /** It has forgotten the instance, as it should, and calls that PENDING: another rule's matter. */
-  private boolean isMisnamed(Result status) {
+  private boolean isMisnamed(StatusIs status) {
     return status.fate() == Fate.PENDING && status.seq() < book.min(status.peer());
   }
 
-  void answered(Result status, InstanceRecord instance) {
-    Result first = instance.chosen[status.peer()];
+  void answered(StatusIs status, InstanceRecord instance) {
+    StatusIs first = instance.chosen[status.peer()];
     if (first == null
         || status.fate() == Fate.FORGOTTEN
         || isMisnamed(status)

@@ -4,8 +4,8 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.check.ballots.InstanceRecord;
 import paxoslab.rules.Rules;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
@@ -22,7 +22,7 @@ final class ValueProposed extends Monitor {
     }
   }
 
-  void chosen(Result result, InstanceRecord instance) {
+  void chosen(StatusIs result, InstanceRecord instance) {
     if (!instance.started.contains(result.value())) {
       String chosen = "reports %s as chosen".formatted(Brief.of(result.value()));
       report(instance.seq, result, text(result, chosen, instance));

@@ -11,9 +11,9 @@ import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.trace.TraceEvent.MinIs;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Restart;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Brief;
 
 /**
@@ -197,7 +197,7 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
 
   /** Says what the node did at {@link #message}, such as "replied". */
   private String actionPhrase() {
-    if (message instanceof Result min) {
+    if (message instanceof MinIs min) {
       return "returned min() = " + min.number();
     }
     return message instanceof Reply ? "replied" : "sent the request of event " + message.id();

@@ -11,8 +11,8 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.trace.TraceEvent.MinIs;
 import paxoslab.trace.TraceEvent.Restart;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Messages;
 
@@ -25,7 +25,7 @@ import paxoslab.wire.Messages;
  * @param minAfter the first result of min() after that restart, if it is at most {@code seq}; else
  *     null
  */
-record ForgottenInstance(int seq, Result minBefore, Restart restart, @Nullable Result minAfter) {
+record ForgottenInstance(int seq, MinIs minBefore, Restart restart, @Nullable MinIs minAfter) {
   /** The instance of a message, if its sender later forgot it and then restarted. */
   static Optional<ForgottenInstance> find(
       TraceEvent message, List<TraceEvent> events, RunIndex index, DiskHistory disks) {
@@ -34,17 +34,17 @@ record ForgottenInstance(int seq, Result minBefore, Restart restart, @Nullable R
       return Optional.empty();
     }
     int seq = Messages.seq(request.msg());
-    List<Result> mins =
-        RunIndex.eventsOfType(events, Result.class)
-            .filter(min -> min.peer() == message.peer() && min.op().equals("min"))
+    List<MinIs> mins =
+        RunIndex.eventsOfType(events, MinIs.class)
+            .filter(min -> min.peer() == message.peer())
             .filter(min -> min.id() > message.cause())
             .toList();
-    Result minBefore = mins.stream().filter(min -> min.number() > seq).findFirst().orElse(null);
+    MinIs minBefore = mins.stream().filter(min -> min.number() > seq).findFirst().orElse(null);
     Restart restart = minBefore == null ? null : disks.restartAfter(minBefore).orElse(null);
     if (minBefore == null || restart == null) {
       return Optional.empty();
     }
-    Optional<Result> minAfter =
+    Optional<MinIs> minAfter =
         mins.stream()
             .filter(min -> min.id() > restart.id())
             .findFirst()

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
 import paxoslab.history.ClientOperation;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.StatusIs;
 
 /**
  * The writes to a get's key that precede the get in the Paxos log. They give the value that the get
@@ -28,7 +28,7 @@ public record ChosenWrites(List<Write> writes, int getInstance) {
    * @param decision the first event at which a peer reported the instance as chosen
    * @param isRepeated true if an earlier instance also chose it, so that it has no effect
    */
-  public record Write(Result decision, ClientOperation operation, boolean isRepeated) {
+  public record Write(StatusIs decision, ClientOperation operation, boolean isRepeated) {
     public int seq() {
       return decision.seq();
     }
@@ -42,7 +42,7 @@ public record ChosenWrites(List<Write> writes, int getInstance) {
     }
     List<Write> entries = new ArrayList<>();
     for (ClientOperation operation : operations) {
-      List<Result> decisions = index.decisionsOf(operation);
+      List<StatusIs> decisions = index.decisionsOf(operation);
       for (int copy = 0; copy < decisions.size(); copy++) {
         entries.add(new Write(decisions.get(copy), operation, copy > 0));
       }

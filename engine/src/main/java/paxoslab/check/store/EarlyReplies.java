@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 
 /**
  * Finds writes that a server acknowledged too early: before an instance had chosen them, or while
@@ -34,9 +34,13 @@ final class EarlyReplies {
    * @param chosen the first decision on it, or null if there is none yet
    */
   Optional<Finding> explain(
-      Finding finding, String write, Reply reply, List<Object> operation, @Nullable Result chosen) {
+      Finding finding,
+      String write,
+      Reply reply,
+      List<Object> operation,
+      @Nullable StatusIs chosen) {
     String name = name(reply.from());
-    Call start = log.lastStartBefore(reply, operation);
+    Start start = log.lastStartBefore(reply, operation);
     if (chosen == null && start == null) {
       return Optional.empty(); // The server's record of the write can't be recognized.
     }

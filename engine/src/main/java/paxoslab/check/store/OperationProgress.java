@@ -3,8 +3,8 @@ package paxoslab.check.store;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.history.ClientOperation;
-import paxoslab.trace.TraceEvent.Call;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 
 /**
  * How far a client's operation has come on its way through the Paxos log.
@@ -13,7 +13,7 @@ import paxoslab.trace.TraceEvent.Result;
  * @param lastStart the last call of start that proposed it, or null
  */
 public record OperationProgress(
-    ClientOperation operation, Stage stage, List<Result> decisions, @Nullable Call lastStart) {
+    ClientOperation operation, Stage stage, List<StatusIs> decisions, @Nullable Start lastStart) {
   /** The furthest stage that the run proves. */
   public enum Stage {
     /** No request has reached a server. */

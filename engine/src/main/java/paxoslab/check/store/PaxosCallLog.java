@@ -18,15 +18,16 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.ChooseArgs;
-import paxoslab.api.Fate;
 import paxoslab.api.PrepareArgs;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.PeerCall;
 import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
@@ -35,11 +36,11 @@ import paxoslab.wire.Value;
  * done}, and the decisions. A query that takes a reply is about the server that sent it.
  */
 final class PaxosCallLog {
-  private final List<Call> starts = new ArrayList<>();
-  private final List<Call> dones = new ArrayList<>();
+  private final List<Start> starts = new ArrayList<>();
+  private final List<Done> dones = new ArrayList<>();
 
   /** By instance: the event that first reports its decision. */
-  private final NavigableMap<Integer, Result> chosen = new TreeMap<>();
+  private final NavigableMap<Integer, StatusIs> chosen = new TreeMap<>();
 
   /** By server and instance: the first event from which its peer could know the decision. */
   private final Map<List<Integer>, Integer> firstChanceToLearn = new HashMap<>();
@@ -54,7 +55,7 @@ final class PaxosCallLog {
   private final Map<Integer, Long> decisionTimes = new HashMap<>();
 
   /** The decisions by each string and number in their values; filled once the run is over. */
-  private final Map<String, List<Result>> decisionsByPart = new HashMap<>();
+  private final Map<String, List<StatusIs>> decisionsByPart = new HashMap<>();
 
   private final int servers;
   private final RunIndex run;
@@ -64,7 +65,7 @@ final class PaxosCallLog {
    *
    * @param repeatedBefore the server's previous call of done if it repeated its number, or null
    */
-  record PrematureDone(Call call, int unknownSeq, @Nullable Call repeatedBefore) {}
+  record PrematureDone(Done call, int unknownSeq, @Nullable Done repeatedBefore) {}
 
   PaxosCallLog(int servers, RunIndex run) {
     this.servers = servers;
@@ -72,11 +73,11 @@ final class PaxosCallLog {
   }
 
   void on(TraceEvent event) {
-    if (event instanceof Call call && !call.isStores()) {
-      (call.op().equals("start") ? starts : dones).add(call);
-      if (call.op().equals("start")) {
-        recordChanceToLearn(call.peer(), call.seq(), call);
-      }
+    if (event instanceof Start start) {
+      starts.add(start);
+      recordChanceToLearn(start.peer(), start.seq(), start);
+    } else if (event instanceof Done done) {
+      dones.add(done);
     } else if (event instanceof Send send
         && (send.msg() instanceof PrepareArgs || send.msg() instanceof AcceptArgs)) {
       recordChanceToLearn(send.from(), Messages.seq(send.msg()), send);
@@ -85,7 +86,7 @@ final class PaxosCallLog {
           .filter(send -> send.msg() instanceof ChooseArgs)
           .ifPresent(
               send -> recordChanceToLearn(delivery.to(), Messages.seq(send.msg()), delivery));
-    } else if (event instanceof Result result && result.fate() == Fate.CHOSEN) {
+    } else if (event instanceof StatusIs result && result.isChosen()) {
       chosen.putIfAbsent(result.seq(), result);
       recordChanceToLearn(result.peer(), result.seq(), result);
       // A server that is alone, or calls its own handlers, needs no message for a majority.
@@ -118,14 +119,14 @@ final class PaxosCallLog {
   List<PrematureDone> prematureDones() {
     NavigableSet<Integer> used = new TreeSet<>();
     starts.forEach(start -> used.add(start.seq()));
-    Map<Integer, Call> highestByServer = new HashMap<>();
-    Map<Integer, Call> repeatByServer = new HashMap<>();
+    Map<Integer, Done> highestByServer = new HashMap<>();
+    Map<Integer, Done> repeatByServer = new HashMap<>();
     List<PrematureDone> found = new ArrayList<>();
-    for (Call done : dones) {
-      Call highest = highestByServer.get(done.peer());
+    for (Done done : dones) {
+      Done highest = highestByServer.get(done.peer());
       int covered = highest == null ? -1 : highest.seq();
       if (done.seq() > covered) {
-        Call repeat = repeatByServer.remove(done.peer());
+        Done repeat = repeatByServer.remove(done.peer());
         Stream.concat(Stream.of(done.seq()), used.subSet(covered + 1, done.seq()).stream())
             .filter(seq ->
                 isUndecided(seq, done.t()) || done.id() < firstChanceToLearn(done.peer(), seq))
@@ -148,25 +149,25 @@ final class PaxosCallLog {
   }
 
   /** The first report of each decision, in the order of the instances. */
-  NavigableMap<Integer, Result> decisions() {
+  NavigableMap<Integer, StatusIs> decisions() {
     return Collections.unmodifiableNavigableMap(chosen);
   }
 
   /** The decision of an instance, or null if none was known at that time. */
-  @Nullable Result decision(int seq, long time) {
-    Result decision = chosen.get(seq);
+  @Nullable StatusIs decision(int seq, long time) {
+    StatusIs decision = chosen.get(seq);
     return decision != null && decision.t() <= time ? decision : null;
   }
 
   /** The servers' calls of start. */
-  List<Call> starts() {
+  List<Start> starts() {
     return Collections.unmodifiableList(starts);
   }
 
   /** The decisions that contain an operation with these identifying fields, the lowest first. */
-  Stream<Result> decisionsWith(List<Object> idFields) {
+  Stream<StatusIs> decisionsWith(List<Object> idFields) {
     if (decisionsByPart.isEmpty()) {
-      for (Result decision : chosen.values()) {
+      for (StatusIs decision : chosen.values()) {
         matcher(decision.value())
             .parts()
             .forEach(part ->
@@ -191,14 +192,14 @@ final class PaxosCallLog {
   }
 
   /** The last call of start by which a server proposed an operation before it replied, or null. */
-  @Nullable Call lastStartBefore(Reply reply, List<Object> idFields) {
+  @Nullable Start lastStartBefore(Reply reply, List<Object> idFields) {
     return callsBefore(reply, starts, start -> containsOperation(start.value(), idFields))
         .reduce((earlier, later) -> later)
         .orElse(null);
   }
 
   /** The first call of start for an instance with an operation, or null. */
-  @Nullable Call firstStartIn(int seq, List<Object> idFields) {
+  @Nullable Start firstStartIn(int seq, List<Object> idFields) {
     return starts.stream()
         .filter(start -> start.seq() == seq && containsOperation(start.value(), idFields))
         .findFirst()
@@ -209,20 +210,21 @@ final class PaxosCallLog {
    * The server's first call of done that covers an instance and precedes the request's arrival, or
    * null.
    */
-  @Nullable Call doneBeforeRequest(Reply reply, int seq) {
+  @Nullable Done doneBeforeRequest(Reply reply, int seq) {
     return callsBefore(reply, dones, done -> done.seq() >= seq && done.id() < reply.cause())
         .findFirst()
         .orElse(null);
   }
 
   /** The server's last call of done before the reply and at the same virtual time, or null. */
-  @Nullable Call doneAtReply(Reply reply) {
+  @Nullable Done doneAtReply(Reply reply) {
     return callsBefore(reply, dones, done -> done.t() == reply.t())
         .reduce((earlier, later) -> later)
         .orElse(null);
   }
 
-  private static Stream<Call> callsBefore(Reply reply, List<Call> calls, Predicate<Call> filter) {
+  private static <C extends PeerCall> Stream<C> callsBefore(
+      Reply reply, List<C> calls, Predicate<C> filter) {
     return calls.stream()
         .filter(call -> call.peer() == reply.from() && call.id() < reply.id())
         .filter(filter);

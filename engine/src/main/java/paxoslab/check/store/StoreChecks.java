@@ -31,8 +31,8 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.Summary;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
@@ -146,7 +146,7 @@ public final class StoreChecks extends ClientResultChecks {
   }
 
   public static String key(ClientOperation operation) {
-    return String.valueOf(operation.call().key());
+    return operation.call().key();
   }
 
   /** The string that was written or read; "" if there was none. */
@@ -214,7 +214,7 @@ public final class StoreChecks extends ClientResultChecks {
   @Override
   protected String describeHandlingAndAddEvidence(
       ClientOperation repeated, List<TraceEvent> evidence) {
-    List<Result> decisions = index.decisionsOf(repeated);
+    List<StatusIs> decisions = index.decisionsOf(repeated);
     evidence.addAll(decisions);
     if (decisions.size() < 2) {
       return "";
@@ -232,7 +232,7 @@ public final class StoreChecks extends ClientResultChecks {
   protected @Nullable TraceEvent findSecondExecution(
       ClientOperation repeated, ClientOperation wrongRead) {
     Reply reply = completingReply(wrongRead);
-    List<Result> decisions = index.decisionsOf(repeated);
+    List<StatusIs> decisions = index.decisionsOf(repeated);
     return reply == null || decisions.size() < 2
         ? null
         : log.doneBeforeRequest(reply, decisions.get(1).seq());
@@ -414,7 +414,7 @@ public final class StoreChecks extends ClientResultChecks {
     if (reply == null || index.hasDuplicateId(write)) {
       return Optional.empty();
     }
-    Result decision = index.decisionsOf(write).stream().findFirst().orElse(null);
+    StatusIs decision = index.decisionsOf(write).stream().findFirst().orElse(null);
     return earlyReplies.explain(
         finding, describeCall(write), reply, StoreOperationIndex.idFields(write), decision);
   }
@@ -447,7 +447,7 @@ public final class StoreChecks extends ClientResultChecks {
   }
 
   /** Returns an operation that a decision contains, if possible one with this opId. */
-  Optional<ClientOperation> operationIn(Result decision, Object opId) {
+  Optional<ClientOperation> operationIn(StatusIs decision, Object opId) {
     return operations().stream()
         .filter(operation -> !operation.sends().isEmpty())
         .filter(operation ->

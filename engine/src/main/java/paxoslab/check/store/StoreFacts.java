@@ -15,9 +15,10 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Done;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
@@ -93,7 +94,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
   }
 
   private Finding blame(PaxosCallLog.PrematureDone done, Finding stall) {
-    Call call = done.call();
+    Done call = done.call();
     // After a skipped instance, the call of done is correct for the instance that it names.
     String line = done.unknownSeq() == call.seq() ? call.at() : null;
     return prepend(describe(done), stall)
@@ -138,14 +139,14 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
   }
 
   private String describeLastStart(OperationProgress progress) {
-    Call start = progress.lastStart();
+    Start start = progress.lastStart();
     return start == null || progress.stage() == Stage.CHOSEN
         ? ""
         : "; %s last proposed it in instance %d".formatted(name(start), start.seq());
   }
 
   String describe(PaxosCallLog.PrematureDone done) {
-    Call repeated = done.repeatedBefore();
+    Done repeated = done.repeatedBefore();
     return "%s called %sdone(%d) without knowing the decision of instance %d"
         .formatted(
             name(done.call()),

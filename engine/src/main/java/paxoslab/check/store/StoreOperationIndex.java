@@ -15,9 +15,9 @@ import paxoslab.history.ClientOperation;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 
 /**
  * Indexes the operations of a store's clients by key, and finds the Paxos instances that chose each
@@ -34,7 +34,7 @@ public final class StoreOperationIndex {
   private final Map<List<Object>, List<ClientOperation>> byOpId = new HashMap<>();
 
   private final Map<String, List<ClientOperation>> byKey = new LinkedHashMap<>();
-  private final Map<ClientOperation, List<Result>> decisionsByOperation = new HashMap<>();
+  private final Map<ClientOperation, List<StatusIs>> decisionsByOperation = new HashMap<>();
 
   StoreOperationIndex(PaxosCallLog log) {
     this.log = log;
@@ -61,7 +61,7 @@ public final class StoreOperationIndex {
   }
 
   /** The first report of each decision, by instance. */
-  public NavigableMap<Integer, Result> decisions() {
+  public NavigableMap<Integer, StatusIs> decisions() {
     return log.decisions();
   }
 
@@ -81,13 +81,13 @@ public final class StoreOperationIndex {
   }
 
   /** Returns the decision of each instance that chose this operation, the lowest instance first. */
-  public List<Result> decisionsOf(ClientOperation operation) {
+  public List<StatusIs> decisionsOf(ClientOperation operation) {
     return decisionsByOperation.computeIfAbsent(operation, this::findDecisions);
   }
 
-  private List<Result> findDecisions(ClientOperation operation) {
+  private List<StatusIs> findDecisions(ClientOperation operation) {
     if (!hasDuplicateId(operation)) {
-      List<Result> matchedById = decisionsWithAny(allIdFields(operation));
+      List<StatusIs> matchedById = decisionsWithAny(allIdFields(operation));
       if (!matchedById.isEmpty()) {
         return matchedById;
       }
@@ -107,28 +107,28 @@ public final class StoreOperationIndex {
         .toList();
   }
 
-  private List<Result> decisionsWithAny(List<List<Object>> fieldLists) {
+  private List<StatusIs> decisionsWithAny(List<List<Object>> fieldLists) {
     return fieldLists.stream()
         .flatMap(log::decisionsWith)
         .distinct()
-        .sorted(Comparator.comparingInt(Result::seq))
+        .sorted(Comparator.comparingInt(StatusIs::seq))
         .toList();
   }
 
   /** The request that a later instance chose, if its ids aren't those in the first instance. */
-  Optional<Send> renumberedRequest(ClientOperation operation, Result laterDecision) {
-    Result first = decisionsOf(operation).get(0);
+  Optional<Send> renumberedRequest(ClientOperation operation, StatusIs laterDecision) {
+    StatusIs first = decisionsOf(operation).get(0);
     return operation.sends().stream()
         .filter(send -> contains(laterDecision, send) && !contains(first, send))
         .findFirst();
   }
 
-  private boolean contains(Result decision, Send request) {
+  private boolean contains(StatusIs decision, Send request) {
     return log.containsOperation(decision.value(), OperationMatcher.idFields(request.msg()));
   }
 
   /** The operation's position in a decision, which may be a batch; -1 if its ids aren't there. */
-  int positionIn(Result decision, ClientOperation operation) {
+  int positionIn(StatusIs decision, ClientOperation operation) {
     return operation.sends().isEmpty()
         ? -1
         : log.matcher(decision.value()).positionOf(idFields(operation));
@@ -137,9 +137,9 @@ public final class StoreOperationIndex {
   /** How far an operation has come. */
   public OperationProgress progressOf(ClientOperation operation) {
     List<List<Object>> ids = allIdFields(operation);
-    List<Call> laterStarts =
+    List<Start> laterStarts =
         log.starts().stream().filter(start -> start.id() > operation.call().id()).toList();
-    List<Call> proposals =
+    List<Start> proposals =
         laterStarts.stream()
             .filter(start -> ids.stream().anyMatch(id -> log.containsOperation(start.value(), id)))
             .toList();

@@ -10,9 +10,10 @@ import paxoslab.history.ClientOperation;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Done;
 import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
@@ -67,8 +68,8 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
     }
     // The server waited for the instance in which it proposed, or else for the one it has just
     // applied.
-    Call start = log.lastStartBefore(reply, StoreOperationIndex.idFields(operation));
-    Call done = log.doneAtReply(reply);
+    Start start = log.lastStartBefore(reply, StoreOperationIndex.idFields(operation));
+    Done done = log.doneAtReply(reply);
     int seq;
     if (start != null) {
       seq = start.seq();
@@ -77,7 +78,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
     } else {
       seq = TraceEvent.NONE;
     }
-    Result decision = log.decision(seq, reply.t());
+    StatusIs decision = log.decision(seq, reply.t());
     if (decision == null) {
       return Optional.empty();
     }
@@ -111,7 +112,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
   }
 
   /** Returns the decisions for an operation that some peer had reported by the time of a reply. */
-  private List<Result> decisionsKnownAt(Reply reply, ClientOperation operation) {
+  private List<StatusIs> decisionsKnownAt(Reply reply, ClientOperation operation) {
     return index.decisionsOf(operation).stream()
         .filter(decision -> decision.t() <= reply.t())
         .toList();
@@ -149,7 +150,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
       if (!isEarlierWrite || appearsIn(other, read.operation())) {
         continue;
       }
-      List<Result> decisions = decisionsKnownAt(read.reply(), other);
+      List<StatusIs> decisions = decisionsKnownAt(read.reply(), other);
       if (decisions.isEmpty()) {
         continue;
       }
@@ -167,7 +168,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
    *
    * @param decisions the instances that had chosen it by the time of the reply
    */
-  private record Read(ClientOperation operation, Reply reply, List<Result> decisions) {
+  private record Read(ClientOperation operation, Reply reply, List<StatusIs> decisions) {
     /**
      * The first instance that chose the get. If none did, it counts as later than all instances.
      */
@@ -183,7 +184,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
   }
 
   /** A write that a get's result lacks, with the first decision that chose it. */
-  private record MissingWrite(ClientOperation write, Result decision) {
+  private record MissingWrite(ClientOperation write, StatusIs decision) {
     int seq() {
       return decision.seq();
     }
@@ -222,7 +223,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
     Reply reply = read.reply;
     String write = store.describeWithOpId(missing.write);
     String get = store.describeWithOpId(read.operation);
-    Call done = log.doneBeforeRequest(reply, missing.seq());
+    Done done = log.doneBeforeRequest(reply, missing.seq());
     if (read.isRepeated() || others.stream().anyMatch(other -> isRepeatedPut(other, read))) {
       // The server may have applied the write correctly, and a repeated operation hides it.
       return Optional.empty();
@@ -253,8 +254,8 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
    */
   private Optional<Finding> explainAppendAsPut(
       Finding finding, MissingWrite missing, ClientOperation append) {
-    Result decision = index.decisionsOf(append).stream().findFirst().orElse(null);
-    Call start =
+    StatusIs decision = index.decisionsOf(append).stream().findFirst().orElse(null);
+    Start start =
         decision == null
             ? null
             : log.firstStartIn(decision.seq(), StoreOperationIndex.idFields(append));

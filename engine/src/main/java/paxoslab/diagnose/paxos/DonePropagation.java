@@ -17,8 +17,8 @@ import paxoslab.diagnose.TraceIndex;
 import paxoslab.rules.Cause;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
+import paxoslab.trace.TraceEvent.Done;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
@@ -90,7 +90,7 @@ public final class DonePropagation {
         arrivals.add(first.get().event);
       }
     }
-    Call ownDone = firstDoneCovering(peer, seq).orElse(null);
+    Done ownDone = firstDoneCovering(peer, seq).orElse(null);
     if (ownDone == null) {
       return diagnoseDoneNotCalled(peer, seq);
     }
@@ -112,7 +112,7 @@ public final class DonePropagation {
    * Blames a peer that had all the done numbers it needs: the other peers' arrivals, and its own
    * call.
    */
-  private Diagnosis diagnoseUnused(int peer, int seq, List<Deliver> arrivals, Call ownDone) {
+  private Diagnosis diagnoseUnused(int peer, int seq, List<Deliver> arrivals, Done ownDone) {
     String name = names.get(peer);
     if (arrivals.isEmpty()) {
       String text = name + " has no other peer to wait for";
@@ -197,9 +197,9 @@ public final class DonePropagation {
 
   /** The peer's last result of {@code min()} before an event, or 0 if there is none. */
   private int minBefore(int peer, int event) {
-    return TraceIndex.eventsOfType(events, TraceEvent.Result.class)
-        .filter(min -> min.peer() == peer && min.op().equals("min") && min.id() < event)
-        .mapToInt(TraceEvent.Result::number)
+    return TraceIndex.eventsOfType(events, TraceEvent.MinIs.class)
+        .filter(min -> min.peer() == peer && min.id() < event)
+        .mapToInt(TraceEvent.MinIs::number)
         .reduce(0, (earlier, later) -> later);
   }
 
@@ -215,7 +215,7 @@ public final class DonePropagation {
     if (!sentToPeer.isEmpty()) {
       return diagnoseLost(peer, sender, sentToPeer);
     }
-    Call called = firstDoneCovering(sender, seq).orElse(null);
+    Done called = firstDoneCovering(sender, seq).orElse(null);
     if (called == null) {
       return diagnoseDoneNotCalled(sender, seq);
     }
@@ -258,7 +258,7 @@ public final class DonePropagation {
    * themselves. In a test of Paxos alone, the test calls it at each peer.
    */
   private Diagnosis diagnoseDoneNotCalled(int server, int seq) {
-    Optional<Call> last = doneCalls(server).max(Comparator.comparingInt(Call::seq));
+    Optional<Done> last = doneCalls(server).max(Comparator.comparingInt(Done::seq));
     if (last.isEmpty() && !hasClientRequests(server)) {
       // The student's servers may call done only when they handle a client's request. A server
       // that got requests and still never called done shows the bug more clearly.
@@ -281,7 +281,7 @@ public final class DonePropagation {
         Cause.DONE_UNCALLED,
         names.get(server) + " " + text,
         server,
-        last.map(Call::at).orElse(null),
+        last.map(Done::at).orElse(null),
         Stream.concat(last.stream(), firstChoose(server, seq).stream()));
   }
 
@@ -304,13 +304,12 @@ public final class DonePropagation {
   }
 
   /** A peer's first done call that covers this instance. */
-  private Optional<Call> firstDoneCovering(int peer, int seq) {
+  private Optional<Done> firstDoneCovering(int peer, int seq) {
     return doneCalls(peer).filter(call -> call.seq() >= seq).findFirst();
   }
 
-  private Stream<Call> doneCalls(int peer) {
-    return TraceIndex.eventsOfType(events, Call.class)
-        .filter(call -> call.peer() == peer && call.op().equals("done"));
+  private Stream<Done> doneCalls(int peer) {
+    return TraceIndex.eventsOfType(events, Done.class).filter(call -> call.peer() == peer);
   }
 
   /** The line at which this message's handler replied, or began to wait for its disk. */

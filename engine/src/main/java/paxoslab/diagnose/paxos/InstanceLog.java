@@ -44,7 +44,7 @@ public final class InstanceLog {
   final int peers;
 
   /** Each peer's first start call for this instance since it last restarted. */
-  final Map<Integer, TraceEvent.Call> starts = new TreeMap<>();
+  final Map<Integer, TraceEvent.Start> starts = new TreeMap<>();
 
   /** The rounds of all proposers, in the order of their first requests. */
   final List<BallotAttempt> attempts = new ArrayList<>();
@@ -55,7 +55,7 @@ public final class InstanceLog {
    * For each peer, the event at which its {@code status} first returned CHOSEN since it last
    * restarted.
    */
-  final Map<Integer, TraceEvent.Result> chosen = new LinkedHashMap<>();
+  final Map<Integer, TraceEvent.StatusIs> chosen = new LinkedHashMap<>();
 
   final RunIndex run;
 
@@ -103,17 +103,14 @@ public final class InstanceLog {
     if (isScriptedByTest) {
       scripted.add(event.peer());
     }
-    if (event instanceof TraceEvent.Call call) {
-      boolean isPaxosCall = !call.isStores();
-      if (isPaxosCall && call.op().equals("start") && call.seq() == seq) {
-        starts.putIfAbsent(call.peer(), call);
-      }
+    if (event instanceof TraceEvent.Start start && start.seq() == seq) {
+      starts.putIfAbsent(start.peer(), start);
     } else if (event instanceof Send send) {
       boolean isPaxosMessage = !Messages.isOfStore(send.msg());
       if (isPaxosMessage && Messages.seq(send.msg()) == seq) {
         recordRequest(send);
       }
-    } else if (event instanceof TraceEvent.Result result && result.seq() == seq) {
+    } else if (event instanceof TraceEvent.StatusIs result && result.seq() == seq) {
       if (result.isChosen()) {
         chosen.putIfAbsent(result.peer(), result);
       }

@@ -7,8 +7,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.rules.Cause;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.trace.VirtualTime;
 
 /**
@@ -32,7 +32,7 @@ public final class MissingChoose {
   }
 
   /** The first CHOSEN status of each peer whose requests can reach this one. */
-  private Stream<Result> informedPeers(int peer) {
+  private Stream<StatusIs> informedPeers(int peer) {
     return log.chosen.values().stream()
         .filter(known ->
             log.faults.networkObstacle(known.peer(), peer, /* isRequest= */ true).isEmpty());
@@ -53,7 +53,7 @@ public final class MissingChoose {
   }
 
   private Diagnosis diagnoseNeverSent(int peer) {
-    Result first = informedPeers(peer).findFirst().orElseThrow();
+    StatusIs first = informedPeers(peer).findFirst().orElseThrow();
     String text =
         "%s reported the decision at %s, but nobody has sent %s a choose"
             .formatted(log.name(first.peer()), VirtualTime.format(first.t()), log.name(peer));

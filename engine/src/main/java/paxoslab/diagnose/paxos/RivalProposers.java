@@ -16,8 +16,8 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.Finding.Step;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Messages;
 
@@ -31,7 +31,7 @@ import paxoslab.wire.Messages;
  */
 final class RivalProposers {
   /** The prepare and accept requests to other peers that descend from one start call. */
-  private record Proposer(Call start, List<Send> requests) {
+  private record Proposer(Start start, List<Send> requests) {
     Send first() {
       return requests.get(0);
     }
@@ -45,7 +45,7 @@ final class RivalProposers {
   private final RunIndex run;
 
   /** Maps an event and an instance to the start call made while the peer handled that event. */
-  private final Map<List<Integer>, Call> starts = new HashMap<>();
+  private final Map<List<Integer>, Start> starts = new HashMap<>();
 
   /** The peer's proposers, by instance and then by the event id of their start call. */
   private final Map<Integer, Map<Integer, Proposer>> proposers = new TreeMap<>();
@@ -67,7 +67,7 @@ final class RivalProposers {
   }
 
   private void recordEvent(TraceEvent event) {
-    if (event instanceof Call call && call.peer() == peer && call.op().equals("start")) {
+    if (event instanceof Start call && call.peer() == peer) {
       int trigger = call.cause() == TraceEvent.NONE ? call.id() : call.cause();
       starts.put(List.of(trigger, call.seq()), call);
     } else if (event instanceof Send send
@@ -80,7 +80,7 @@ final class RivalProposers {
 
   private void recordRequest(Send send) {
     int seq = Messages.seq(send.msg());
-    Call start = startOf(send, seq);
+    Start start = startOf(send, seq);
     if (start != null) {
       proposers
           .computeIfAbsent(seq, s -> new LinkedHashMap<>())
@@ -93,11 +93,11 @@ final class RivalProposers {
   /**
    * Returns the start call from which a request descends, or null. Caches it for later requests.
    */
-  private @Nullable Call startOf(Send send, int seq) {
+  private @Nullable Start startOf(Send send, int seq) {
     for (int trigger = send.cause();
         trigger != TraceEvent.NONE;
         trigger = previousTrigger(trigger)) {
-      Call start = starts.get(List.of(trigger, seq));
+      Start start = starts.get(List.of(trigger, seq));
       if (start != null) {
         starts.put(List.of(send.cause(), seq), start);
         return start;

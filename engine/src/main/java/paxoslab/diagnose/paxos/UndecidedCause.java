@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.diagnose.paxos.BallotAttempt.Phase;
 import paxoslab.rules.Cause;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.VirtualTime;
 
 /**
@@ -31,13 +31,13 @@ public record UndecidedCause(InstanceLog log) {
             .flatMap(List::stream)
             .toList();
     BallotAttempt last = latest(attempts).orElse(null);
-    Optional<Call> startWithoutPrepare =
+    Optional<Start> startWithoutPrepare =
         log.starts.values().stream()
             .filter(start -> log.canMakeProgress(start.peer()) && log.peers > 1)
             .filter(
                 start -> attempts.stream().noneMatch(attempt -> attempt.proposer == start.peer()))
             .filter(start -> last == null || last.lastRequest().id() < start.id())
-            .max(Comparator.comparingInt(Call::id));
+            .max(Comparator.comparingInt(Start::id));
     if (startWithoutPrepare.isPresent() || last == null) {
       return startWithoutPrepare.map(this::diagnoseNoPrepare);
     } else if (log.hasMajority(last.accept)) {
@@ -61,7 +61,7 @@ public record UndecidedCause(InstanceLog log) {
   }
 
   private Optional<Diagnosis> diagnoseLaggingPeer(int peer) {
-    Call start = Objects.requireNonNull(log.starts.get(peer));
+    Start start = Objects.requireNonNull(log.starts.get(peer));
     List<BallotAttempt> rounds = log.attemptsOf(peer);
     if (rounds.isEmpty()) {
       return Optional.of(start).filter(log::isOld).map(this::diagnoseNoPrepare);
@@ -76,7 +76,7 @@ public record UndecidedCause(InstanceLog log) {
     return attempts.stream().max(Comparator.comparingInt(attempt -> attempt.lastRequest().id()));
   }
 
-  private Diagnosis diagnoseNoPrepare(Call start) {
+  private Diagnosis diagnoseNoPrepare(Start start) {
     String text =
         "%s was asked to start instance %d at %s but has sent no prepare for it%s"
             .formatted(

@@ -11,9 +11,9 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Disk;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
@@ -54,7 +54,7 @@ public record DiskLeak(Header header, List<TraceEvent> events) {
     }
     account.show(
         example, node.name + " writes " + name, "wrote " + name + ", which stays", example.at());
-    Result min = forgetting(node, example).orElse(null);
+    MinIs min = forgetting(node, example).orElse(null);
     Disk latest = current.get(current.size() - 1);
     if (min != null) {
       String label = "min() rose to " + min.number();
@@ -80,10 +80,10 @@ public record DiskLeak(Header header, List<TraceEvent> events) {
   }
 
   /** The rise of {@code min()} above the first Paxos instance whose value a record contains. */
-  private Optional<Result> forgetting(NodeHistory node, Disk write) {
+  private Optional<MinIs> forgetting(NodeHistory node, Disk write) {
     Value written = Objects.requireNonNull(write.value());
-    return RunIndex.eventsOfType(events, Call.class)
-        .filter(call -> !call.isStores() && call.value() != null && written.contains(call.value()))
+    return RunIndex.eventsOfType(events, Start.class)
+        .filter(start -> written.contains(start.value()))
         .findFirst()
         .flatMap(start -> node.forgetting(start.seq()));
   }

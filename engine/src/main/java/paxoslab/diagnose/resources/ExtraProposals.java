@@ -17,8 +17,8 @@ import paxoslab.trace.Header;
 import paxoslab.trace.PartialRunIndex;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Messages;
 
@@ -34,18 +34,16 @@ final class ExtraProposals {
    */
   static Optional<Diagnosis> detect(List<TraceEvent> period, Budget budget, Header header) {
     Set<List<Integer>> started = new HashSet<>();
-    List<Call> proposals = new ArrayList<>();
+    List<Start> proposals = new ArrayList<>();
     for (TraceEvent event : period) {
-      if (event instanceof Call call
-          && !call.isStores()
-          && call.op().equals("start")
+      if (event instanceof Start call
           && call.at() != null
           && started.add(List.of(call.peer(), call.seq()))) {
         proposals.add(call);
       }
     }
     int operations = budget.units();
-    long instances = proposals.stream().mapToInt(Call::seq).distinct().count();
+    long instances = proposals.stream().mapToInt(Start::seq).distinct().count();
     boolean instancesExplain = budget.total() * operations <= budget.limit() * instances;
     boolean peersAreHidden = budget.rows().stream().allMatch(row -> row.line() == null);
     if (operations == 0 || proposals.size() <= operations) {
@@ -58,11 +56,11 @@ final class ExtraProposals {
     } else if (!instancesExplain && !peersAreHidden) {
       return Optional.empty();
     }
-    List<Call> examples = new ArrayList<>();
+    List<Start> examples = new ArrayList<>();
     List<Step> steps = new ArrayList<>();
-    for (List<Call> ofLine :
+    for (List<Start> ofLine :
         Spending.largestFirst(proposals, call -> String.valueOf(call.at()), call -> 1)) {
-      Call example = ofLine.get(ofLine.size() - 1);
+      Start example = ofLine.get(ofLine.size() - 1);
       String share = "made " + Phrases.count(ofLine.size(), "proposal");
       examples.add(example);
       steps.add(

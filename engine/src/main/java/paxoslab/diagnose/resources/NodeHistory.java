@@ -17,9 +17,14 @@ import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.Invoke;
+import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.PeerCall;
 import paxoslab.trace.TraceEvent.Restart;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Return;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.trace.TraceEvent.Timer;
 import paxoslab.wire.Messages;
@@ -67,7 +72,8 @@ final class NodeHistory {
         || event instanceof Timeout
         || event instanceof Timer
         || (event instanceof Disk disk && disk.op() == DiskOp.SYNCED)
-        || (event instanceof Call call && (testCallsPeer || call.isStores()));
+        || event instanceof Invoke
+        || (event instanceof PeerCall && testCallsPeer);
   }
 
   /** The event of an {@linkplain paxoslab.host.Stimulus#isInput input}. */
@@ -88,7 +94,7 @@ final class NodeHistory {
   /** The Paxos instance of a task's latest call, or else of the event that started it; or NONE. */
   int instanceOf(WaitingTask task) {
     TraceEvent event = subjectOf(task).orElse(null);
-    if (event instanceof Call call && !call.isStores() && call.op().equals("start")) {
+    if (event instanceof Start call) {
       return call.seq();
     }
     return event instanceof Send send ? instanceOf(send) : TraceEvent.NONE;
@@ -117,14 +123,14 @@ final class NodeHistory {
   }
 
   /** The event at which the node's {@code min()} rose above an instance. */
-  Optional<Result> forgetting(int seq) {
-    return first(Result.class, min -> min.op().equals("min") && min.number() > seq);
+  Optional<MinIs> forgetting(int seq) {
+    return first(MinIs.class, min -> min.number() > seq);
   }
 
   /** The result of the operation that a client was executing at one of its events. */
-  Optional<Result> completion(TraceEvent ofClient) {
-    return RunIndex.eventsOfType(events, Result.class)
-        .filter(result -> result.isStores() && result.peer() == ofClient.peer())
+  Optional<Return> completion(TraceEvent ofClient) {
+    return RunIndex.eventsOfType(events, Return.class)
+        .filter(result -> result.peer() == ofClient.peer())
         .filter(result -> result.id() > ofClient.id())
         .findFirst();
   }
@@ -141,7 +147,11 @@ final class NodeHistory {
           ? "the timeout of " + type
           : index.name(request.to()) + "'s reply to " + type;
     } else if (input instanceof Call call) {
-      return call.isStores() ? "the call of " + call.op() : call.op() + "(" + call.seq() + ")";
+      return switch (call) {
+        case Invoke invoke -> "the call of " + invoke.op();
+        case Start start -> "start(" + start.seq() + ")";
+        case Done done -> "done(" + done.seq() + ")";
+      };
     } else if (input instanceof Restart) {
       return "the restart";
     }

@@ -21,10 +21,13 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Disk;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.Invoke;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Restart;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Return;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Messages;
@@ -89,7 +92,7 @@ public final class Spending {
     while (first > 0
         && first < events.size()
         && events.get(first - 1).t() == events.get(first).t()
-        && !(events.get(first - 1) instanceof Result result && result.isStores())) {
+        && !(events.get(first - 1) instanceof Return)) {
       first--;
     }
     this.period = events.subList(first, events.size());
@@ -252,7 +255,11 @@ public final class Spending {
     if (cause instanceof Disk synced) {
       return syncTypes.getOrDefault(synced.cause(), "an earlier sync"); // The task syncs again.
     } else if (cause instanceof Call call) {
-      return call.op();
+      return switch (call) {
+        case Invoke invoke -> invoke.op();
+        case Start _ -> "start";
+        case Done _ -> "done";
+      };
     } else if (cause == null || cause instanceof Restart) {
       return "the constructor";
     }
@@ -272,7 +279,7 @@ public final class Spending {
   }
 
   private int operations() {
-    return (int) RunIndex.eventsOfType(period, Result.class).filter(Result::isStores).count();
+    return (int) RunIndex.eventsOfType(period, Return.class).count();
   }
 
   private int instances() {

@@ -17,10 +17,11 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.PeerCall;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.util.Phrases;
 
@@ -165,7 +166,7 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
     }
     boolean reportsDone =
         node.lastCall(task).filter(call -> call.msg() instanceof SeqArgs).isPresent();
-    if (reportsDone || (start instanceof Call call && !call.isStores())) {
+    if (reportsDone || start instanceof PeerCall) {
       return nextDone(node, start);
     }
     Send request = node.index.request(start).orElse(null);
@@ -197,15 +198,12 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
     return node.forgetting(seq)
         .map(min -> new End(min, forgotten, "min() rose to " + min.number()))
         .or(() ->
-            node.first(Result.class, status -> status.isChosen() && status.seq() == seq)
+            node.first(StatusIs.class, status -> status.isChosen() && status.seq() == seq)
                 .map(status -> new End(status, decided, "decided")));
   }
 
   private static Optional<End> nextDone(NodeHistory node, TraceEvent start) {
-    return node.first(
-            Call.class,
-            call ->
-                call.op().equals("done") && call.id() > start.id() && call.cause() != start.id())
+    return node.first(Done.class, call -> call.id() > start.id() && call.cause() != start.id())
         .map(done ->
             new End(done, node.describe(done) + " has been called since it began", "a later done"));
   }

@@ -14,8 +14,10 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Invoke;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Return;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
@@ -127,8 +129,8 @@ public final class ValueLeak {
 
   /** A server may have kept the value as a reply, so a read of it is part of its life. */
   private void showRead() {
-    RunIndex.eventsOfType(events, Result.class)
-        .filter(result -> seq == TraceEvent.NONE && result.isStores() && hasText(result.value()))
+    RunIndex.eventsOfType(events, Return.class)
+        .filter(result -> seq == TraceEvent.NONE && hasText(result.value()))
         .findFirst()
         .ifPresent(read ->
             account.show(
@@ -139,22 +141,22 @@ public final class ValueLeak {
   }
 
   private void showEndOfPurpose() {
-    Result end = (seq == TraceEvent.NONE ? endOfText() : node.forgetting(seq)).orElse(null);
-    if (end == null) {
-      return;
-    }
-    String label;
     if (seq != TraceEvent.NONE) {
-      label = "min() rose to " + end.number();
+      node.forgetting(seq).ifPresent(min -> showEnd(min, "min() rose to " + min.number()));
+    } else if (header.lab().isEmpty()) {
+      endOfText().ifPresent(put -> showEnd(put, "later put replaced it"));
     } else {
-      label = header.lab().isEmpty() ? "later put replaced it" : end.op() + " completed";
+      endOfText().ifPresent(result -> showEnd(result, result.op() + " completed"));
     }
+  }
+
+  private void showEnd(Result end, String label) {
     String clause = node.index.name(end.peer()) + "'s " + label;
     account.say("%s at event %d", clause, end.id());
     if (!header.lab().isEmpty()) {
       long later =
-          RunIndex.eventsOfType(events, Result.class)
-              .filter(result -> result.isStores() && result.id() > end.id())
+          RunIndex.eventsOfType(events, Return.class)
+              .filter(result -> result.id() > end.id())
               .count();
       account.say("%s completed after that", Phrases.count(later, "more operation"));
     }
@@ -168,21 +170,20 @@ public final class ValueLeak {
    * In part B, the result of the put that overwrote the text. The simulator doesn't know what
    * another lab's operations mean, so there it is the result of the operation with the text.
    */
-  private Optional<Result> endOfText() {
-    List<Call> operations =
-        RunIndex.eventsOfType(events, Call.class).filter(Call::isStores).toList();
-    Call write =
+  private Optional<Return> endOfText() {
+    List<Invoke> operations = RunIndex.eventsOfType(events, Invoke.class).toList();
+    Invoke write =
         operations.stream()
             .filter(call -> call.arguments().stream().anyMatch(this::hasText))
             .findFirst()
             .orElse(null);
-    Result written = write == null ? null : node.completion(write).orElse(null);
+    Return written = write == null ? null : node.completion(write).orElse(null);
     if (write == null || written == null || !header.lab().isEmpty()) {
       return Optional.ofNullable(written);
     }
     return operations.stream()
         .filter(call -> call.id() > written.id() && call.op().equals("put"))
-        .filter(call -> Objects.equals(call.key(), write.key()))
+        .filter(call -> call.key().equals(write.key()))
         .findFirst()
         .flatMap(node::completion);
   }
@@ -192,9 +193,9 @@ public final class ValueLeak {
   }
 
   private int lastInstanceWithText() {
-    return RunIndex.eventsOfType(events, Call.class)
-        .filter(call -> !call.isStores() && hasText(call.value()))
-        .mapToInt(Call::seq)
+    return RunIndex.eventsOfType(events, Start.class)
+        .filter(start -> hasText(start.value()))
+        .mapToInt(Start::seq)
         .max()
         .orElse(TraceEvent.NONE);
   }

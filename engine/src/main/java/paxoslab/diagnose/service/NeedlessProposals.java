@@ -15,8 +15,10 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.Finding.Step;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Invoke;
+import paxoslab.trace.TraceEvent.Return;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 
 /**
  * Detects store servers that start unnecessary instances: while no client waits, or for an
@@ -36,10 +38,10 @@ public final class NeedlessProposals {
   private final Map<List<Object>, Integer> proposed = new HashMap<>();
 
   /** The start calls that opened a new instance while no client was waiting. */
-  private final List<Call> idleProposals = new ArrayList<>();
+  private final List<Start> idleProposals = new ArrayList<>();
 
   /** The start calls that repeated a value whose previous instance was still undecided. */
-  private final List<Call> duplicateProposals = new ArrayList<>();
+  private final List<Start> duplicateProposals = new ArrayList<>();
 
   private int proposalCount;
   private boolean anyClientCalled;
@@ -79,15 +81,15 @@ public final class NeedlessProposals {
   }
 
   private void recordEvent(TraceEvent event) {
-    if (event instanceof Call call && call.isStores()) {
+    if (event instanceof Invoke call) {
       waitingClients.add(call.peer());
       anyClientCalled = true;
       idleProposals.clear(); // Earlier proposals may have served clients that were waiting then.
-    } else if (event instanceof Result result && result.isStores()) {
+    } else if (event instanceof Return result) {
       waitingClients.remove(result.peer());
-    } else if (event instanceof Result result && result.isChosen()) {
+    } else if (event instanceof StatusIs result && result.isChosen()) {
       decidedInstances.add(result.seq());
-    } else if (event instanceof Call call && call.op().equals("start") && call.peer() < servers) {
+    } else if (event instanceof Start call && call.peer() < servers) {
       proposalCount++;
       List<Object> serverAndValue = List.of(call.peer(), String.valueOf(call.value()));
       Integer previousInstance = proposed.put(serverAndValue, call.seq());
@@ -103,9 +105,9 @@ public final class NeedlessProposals {
   }
 
   private static Diagnosis diagnosis(
-      List<Call> needless, Header header, String template, Function<Call, Step> step) {
-    Call last = needless.get(needless.size() - 1);
-    List<Call> byBlamedServer =
+      List<Start> needless, Header header, String template, Function<Start, Step> step) {
+    Start last = needless.get(needless.size() - 1);
+    List<Start> byBlamedServer =
         needless.stream().filter(call -> call.peer() == last.peer()).toList();
     return Diagnosis.of(
             Cause.NEEDLESS_PROPOSAL,
@@ -119,12 +121,12 @@ public final class NeedlessProposals {
         .withSteps(step.apply(byBlamedServer.get(0)), step.apply(last));
   }
 
-  private static Step repeatedStep(Call start) {
+  private static Step repeatedStep(Start start) {
     return new Step(
         start.id(), "The value is proposed again in instance " + start.seq(), "proposed it again");
   }
 
-  private static Step idleStep(Call start) {
+  private static Step idleStep(Start start) {
     return new Step(
         start.id(),
         "No client needs this proposal in instance " + start.seq(),

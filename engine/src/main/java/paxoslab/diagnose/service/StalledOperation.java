@@ -10,6 +10,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Invoke;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
 
@@ -20,7 +21,7 @@ import paxoslab.trace.TraceEvent.Send;
  * @param requests the remote calls that the client has made since then
  * @param nowMicros when the test stopped waiting
  */
-public record StalledOperation(Call call, List<CallOutcome> requests, long nowMicros) {
+public record StalledOperation(Invoke call, List<CallOutcome> requests, long nowMicros) {
   /** Returns a node's unfinished operation; empty if it has none, or isn't a client. */
   public static Optional<StalledOperation> find(
       List<TraceEvent> events, int node, Header header, long nowMicros) {
@@ -30,7 +31,7 @@ public record StalledOperation(Call call, List<CallOutcome> requests, long nowMi
         latest = event;
       }
     }
-    if (node < header.peers() || !(latest instanceof Call call)) {
+    if (node < header.peers() || !(latest instanceof Invoke call)) {
       return Optional.empty();
     }
     RunIndex run = new RunIndex(events);

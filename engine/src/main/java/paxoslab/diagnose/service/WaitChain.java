@@ -5,9 +5,11 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.CallOutcome;
 import paxoslab.diagnose.CallOutcome.Kind;
@@ -18,9 +20,11 @@ import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
 import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.PeerCall;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Messages;
@@ -192,16 +196,21 @@ public final class WaitChain {
 
   /** The chain ends at a server that replies, but gets no further. Shows what else it does. */
   private void showIdleServer(int server) {
-    List<Call> peerCalls =
+    List<PeerCall> peerCalls =
         nodes
             .index
-            .eventsBefore(Integer.MAX_VALUE, Call.class)
+            .eventsBefore(Integer.MAX_VALUE, PeerCall.class)
             .filter(call -> call.peer() == server && call.at() != null)
             .toList();
-    Map<String, Call> lastByMethod = new TreeMap<>();
-    peerCalls.forEach(call -> lastByMethod.put(call.op(), call));
-    evidence.addAll(lastByMethod.values());
-    Call start = lastByMethod.get("start");
+    Start start = null;
+    Done done = null;
+    for (PeerCall call : peerCalls) {
+      switch (call) {
+        case Start latest -> start = latest;
+        case Done latest -> done = latest;
+      }
+    }
+    Stream.<TraceEvent>of(done, start).filter(Objects::nonNull).forEach(evidence::add);
     if (start != null && VirtualTime.isLongAgo(start.t(), operation.nowMicros())) {
       sentences.add(
           "%s has proposed nothing since start(%d) at %s"

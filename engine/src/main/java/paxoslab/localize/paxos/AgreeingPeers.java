@@ -23,7 +23,7 @@ import paxoslab.host.IsolatedPeer.Turn;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.PeerReplay;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
@@ -50,7 +50,7 @@ final class AgreeingPeers implements Iterator<Turn> {
   private final List<List<Effect>> effects;
   private final List<Turn> recorded;
   private final String key;
-  private final Map<Integer, Result> decisions;
+  private final Map<Integer, StatusIs> decisions;
 
   /** The simulated inputs that are still to be supplied, by time. */
   private final PriorityQueue<Turn> agenda =
@@ -80,7 +80,7 @@ final class AgreeingPeers implements Iterator<Turn> {
       List<List<Effect>> effects,
       List<Turn> recorded,
       String key,
-      Map<Integer, Result> decisions) {
+      Map<Integer, StatusIs> decisions) {
     this.server = server;
     this.effects = effects;
     this.recorded = recorded;
@@ -157,7 +157,7 @@ final class AgreeingPeers implements Iterator<Turn> {
 
   private Record okReply(Request<?> request) {
     if (request instanceof PrepareArgs prepare) {
-      Result decision = decisions.get(prepare.seq());
+      StatusIs decision = decisions.get(prepare.seq());
       Value chosen = decision == null ? null : decision.value();
       int ballot = chosen == null ? TraceEvent.NONE : Math.max(0, prepare.n() - 1);
       return new PrepareReply(true, prepare.n(), ballot, chosen);

@@ -25,9 +25,9 @@ import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Disk;
+import paxoslab.trace.TraceEvent.MinIs;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Restart;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Place;
 import paxoslab.wire.Value;
@@ -98,8 +98,7 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
    */
   public Optional<Finding> explain() {
     Map<String, Value> disk = restartStimulus().disk();
-    Optional<Result> min =
-        evidenceBeforeRestart(Result.class).filter(result -> result.op().equals("min")).findFirst();
+    Optional<MinIs> min = evidenceBeforeRestart(MinIs.class).findFirst();
     return min.flatMap(this::findUnwrittenDoneNumber)
         .or(() ->
             evidenceBeforeRestart(Disk.class)
@@ -125,7 +124,7 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
         .filter(event -> run.finding.evidence().contains(event.id()));
   }
 
-  private boolean holdsLostData(Value record, Optional<Result> min) {
+  private boolean holdsLostData(Value record, Optional<MinIs> min) {
     if (min.isPresent()) {
       return record.contains(new Value.Scalar(min.get().number() - 1));
     }
@@ -145,7 +144,7 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
   }
 
   /** Finds a missing record with which the peer's {@code min()} would have survived the crash. */
-  private Optional<Finding> findUnwrittenDoneNumber(Result min) {
+  private Optional<Finding> findUnwrittenDoneNumber(MinIs min) {
     Set<String> written = new HashSet<>();
     run.index
         .eventsBefore(restart.id(), Disk.class)
@@ -176,7 +175,7 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
   }
 
   /** The records that the peer did write are correct, so they leave the evidence. */
-  private Finding describeUnwritten(String name, Result min) {
+  private Finding describeUnwritten(String name, MinIs min) {
     Finding finding = run.finding;
     List<Integer> writes = evidenceBeforeRestart(Disk.class).map(Disk::id).toList();
     String fact = "%s read %s after its restart, but had never written it".formatted(peer(), name);

@@ -15,7 +15,10 @@ import paxoslab.localize.replay.FailedRun;
 import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.PeerAnswer;
+import paxoslab.trace.TraceEvent.StatusIs;
 
 /**
  * Finds the line at which a Paxos peer lost state, when a result of {@code status}, {@code min} or
@@ -44,20 +47,20 @@ final class LostResultSearch {
   }
 
   /** Returns the loss behind a wrong result; empty if lost state doesn't explain it. */
-  Optional<Loss> find(Result result) {
+  Optional<Loss> find(PeerAnswer result) {
     int noticedTurn = peer.turnStartedBy(result.cause());
-    Result earlier = contradictedResult(result).orElse(null);
-    if (earlier == null || noticedTurn < 0 || result.isStores() || isForgotten(result)) {
+    PeerAnswer earlier = contradictedResult(result).orElse(null);
+    if (earlier == null || noticedTurn < 0 || isForgotten(result)) {
       return Optional.empty();
     }
     int turn =
-        result.fate() == null
-            ? noticedTurn
-            : PeerReplay.firstWrong(
+        result instanceof StatusIs
+            ? PeerReplay.firstWrong(
                 peer.turnBefore(earlier.id()),
                 noticedTurn,
-                last -> endsWithResult(peer.turnsUpTo(last), result));
-    int doneTurn = earlierDoneCovering(turn, result);
+                last -> endsWithResult(peer.turnsUpTo(last), result))
+            : noticedTurn;
+    int doneTurn = result instanceof StatusIs status ? earlierDoneCovering(turn, status) : -1;
     if (doneTurn >= 0) {
       IntPredicate removedAfter =
           lines -> endsWithResult(peer.turnsUpTo(turn, doneTurn, lines), result);
@@ -80,18 +83,24 @@ final class LostResultSearch {
     return !holdsAfterLines.test(0) && holdsAfterLines.test(PeerReplay.ALL_LINES);
   }
 
-  private boolean endsWithResult(List<IsolatedPeer.Turn> turns, Result result) {
-    if (result.fate() != null) {
-      return peer.statusAfter(turns, result.seq())
-          .filter(status ->
-              status.fate() == result.fate() && Objects.equals(status.value(), result.value()))
-          .isPresent();
-    }
+  private boolean endsWithResult(List<IsolatedPeer.Turn> turns, PeerAnswer result) {
+    return switch (result) {
+      case StatusIs wrong ->
+          peer.statusAfter(turns, wrong.seq())
+              .filter(status ->
+                  status.fate() == wrong.fate() && Objects.equals(status.value(), wrong.value()))
+              .isPresent();
+      case MinIs wrong -> endsWithNumber(turns, "min", wrong.number());
+      case MaxIs wrong -> endsWithNumber(turns, "max", wrong.number());
+    };
+  }
+
+  private boolean endsWithNumber(List<IsolatedPeer.Turn> turns, String method, int number) {
     return peer.lastTurnEffects(turns).stream()
         .anyMatch(effect ->
-            effect instanceof Effect.NumberIs number
-                && number.op().equals(result.op())
-                && number.number() == result.number());
+            effect instanceof Effect.NumberIs answer
+                && answer.op().equals(method)
+                && answer.number() == number);
   }
 
   private boolean changesMin(int turn) {
@@ -104,9 +113,9 @@ final class LostResultSearch {
    * An earlier, higher done number may have deleted the instance, which went unnoticed while its
    * status was FORGOTTEN. Returns the turn of that earlier number, or -1.
    */
-  private int earlierDoneCovering(int turn, Result status) {
+  private int earlierDoneCovering(int turn, StatusIs status) {
     Integer currentDone = doneNumberIn(turn);
-    if (!status.op().equals("status") || currentDone == null || currentDone >= status.seq()) {
+    if (currentDone == null || currentDone >= status.seq()) {
       return -1;
     }
     for (int earlier = 0; earlier < turn; earlier++) {
@@ -135,22 +144,19 @@ final class LostResultSearch {
   }
 
   /** True for the status of an instance that the peer was right to forget. */
-  private boolean isForgotten(Result result) {
-    return result.op().equals("status")
+  private boolean isForgotten(PeerAnswer result) {
+    return result instanceof StatusIs status
         && index
-            .eventsBefore(result.id(), Result.class)
-            .anyMatch(min ->
-                min.op().equals("min")
-                    && min.peer() == result.peer()
-                    && min.number() > result.seq());
+            .eventsBefore(status.id(), MinIs.class)
+            .anyMatch(min -> min.peer() == status.peer() && min.number() > status.seq());
   }
 
   /** The earlier result of the same method that this one contradicts. */
-  private Optional<Result> contradictedResult(Result result) {
+  private Optional<PeerAnswer> contradictedResult(PeerAnswer result) {
     return index
-        .eventsBefore(result.id(), Result.class)
-        .filter(
-            earlier -> finding.marks().contains(earlier.id()) && earlier.op().equals(result.op()))
+        .eventsBefore(result.id(), PeerAnswer.class)
+        .filter(earlier ->
+            finding.marks().contains(earlier.id()) && earlier.getClass() == result.getClass())
         .findFirst();
   }
 }

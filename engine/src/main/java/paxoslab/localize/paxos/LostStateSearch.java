@@ -20,8 +20,8 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.PeerAnswer;
 import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Place;
@@ -251,7 +251,7 @@ public final class LostStateSearch {
 
   /** Returns the violation with the point of loss, if the peer contradicts an earlier result. */
   public Optional<Finding> explainWrongResult() {
-    return run.violatingEvent instanceof Result result
+    return run.violatingEvent instanceof PeerAnswer result
         ? new LostResultSearch(run).find(result).map(this::withLoss)
         : Optional.empty();
   }

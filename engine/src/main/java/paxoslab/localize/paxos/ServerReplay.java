@@ -10,7 +10,7 @@ import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.PeerReplay;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Value;
 
 /** Queries the replay of a store's server for its values and its calls to its Paxos peer. */
@@ -21,7 +21,7 @@ public record ServerReplay(PeerReplay server) {
    * @param decisions the values that the other peers have chosen by then, by instance
    */
   @Nullable String valueOf(
-      String key, List<IsolatedPeer.Turn> turns, Map<Integer, Result> decisions) {
+      String key, List<IsolatedPeer.Turn> turns, Map<Integer, StatusIs> decisions) {
     // The replay creates the environment through a callback, so a list carries it out.
     List<AgreeingPeers> environment = new ArrayList<>();
     server.replayIn(effects -> {

@@ -94,7 +94,7 @@ public final class StaleMessage {
 
   private boolean repeatsViolation(Effect effect) {
     if (effect instanceof Effect.StatusIs status) {
-      return violatingEvent instanceof TraceEvent.Result wrong
+      return violatingEvent instanceof TraceEvent.StatusIs wrong
           && status.seq() == wrong.seq()
           && status.fate() == wrong.fate();
     }

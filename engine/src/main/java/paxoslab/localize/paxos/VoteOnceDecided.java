@@ -8,7 +8,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
-import paxoslab.api.Fate;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.api.Request;
@@ -24,7 +23,7 @@ import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Messages;
 
 /**
@@ -111,7 +110,7 @@ public final class VoteOnceDecided {
   }
 
   private Stream<Decision> decision(TraceEvent event, int seq) {
-    if (event instanceof Result status && status.seq() == seq && status.fate() == Fate.CHOSEN) {
+    if (event instanceof StatusIs status && status.seq() == seq && status.isChosen()) {
       return Stream.ofNullable(status.value()).map(value -> new Decision(event.id(), value));
     }
     return event instanceof Reply reply

@@ -293,8 +293,8 @@ public final class WrongConditionSearch {
 
   /** The instance that the violation concerns, or NONE. */
   private int seq() {
-    return violatingEvent instanceof TraceEvent.Result result
-        ? result.seq()
+    return violatingEvent instanceof TraceEvent.StatusIs status
+        ? status.seq()
         : index
             .request(violatingEvent)
             .map(send -> Messages.seq(send.msg()))

@@ -13,7 +13,7 @@ import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent.DeliverReply;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Place;
 
@@ -23,11 +23,11 @@ import paxoslab.wire.Place;
  */
 public final class WrongDecisionSearch {
   private final FailedRun run;
-  private final Result status;
+  private final StatusIs status;
   private final PeerReplay peer;
   private final int turn;
 
-  private WrongDecisionSearch(FailedRun run, Result status) {
+  private WrongDecisionSearch(FailedRun run, StatusIs status) {
     this.run = run;
     this.status = status;
     peer = run.blamedNodeReplay();
@@ -36,7 +36,7 @@ public final class WrongDecisionSearch {
 
   /** Empty unless the violation is a status of CHOSEN that one line brings about. */
   public static Optional<Finding> explain(FailedRun run) {
-    return run.violatingEvent instanceof Result status && status.isChosen()
+    return run.violatingEvent instanceof StatusIs status && status.isChosen()
         ? new WrongDecisionSearch(run, status).search()
         : Optional.empty();
   }

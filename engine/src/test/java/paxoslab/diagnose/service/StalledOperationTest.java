@@ -70,7 +70,7 @@ class StalledOperationTest {
     chosen(2, 3, "append k a c0 1");
 
     assertThat(progress().stage()).isEqualTo(Stage.CHOSEN);
-    assertThat(progress().decisions()).extracting(TraceEvent.Result::seq).containsExactly(1, 3);
+    assertThat(progress().decisions()).extracting(TraceEvent.StatusIs::seq).containsExactly(1, 3);
   }
 
   private OperationProgress progress() {
