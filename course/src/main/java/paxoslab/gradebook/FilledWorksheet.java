@@ -1,7 +1,6 @@
 package paxoslab.gradebook;
 
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +52,8 @@ record FilledWorksheet(Worksheet sheet, Map<String, Entry> entries) {
     int commentColumn = sheet.commentColumn();
     CsvTable table = new CsvTable().row(columns.stream().map(sheet.table().header()::get).toList());
     for (Row row : sheet.table().rows()) {
-      List<String> cells = new ArrayList<>(row.cells());
       Entry entry = entryOf(row).orElse(null);
+      List<String> cells = entry == null ? row.cells() : sheet.uploadCells(row);
       if (entry != null) {
         cells.set(sheet.gradeColumn(), sheet.cellFor(entry.score(), entry.maxPoints()));
         if (commentColumn >= 0) {

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.course.people.Worksheet;
 import paxoslab.course.scores.Grade;
 import paxoslab.course.scores.PointChange;
@@ -64,6 +65,16 @@ class FilledWorksheetTest {
                         + "Participant 17,Ada,Submitted,,10.00,Yes,\"2 May 2026, 11:59 PM\",-\n")))
         .element(1)
         .isEqualTo("Participant 17,Ada,Submitted,2.25,10.00,Yes,\"2 May 2026, 11:59 PM\",-");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"Ada, 17, ada, S1,", "Ada,17.0,ada,S1,"})
+  void uploadHasCanvasIdsAsTheyWereExported(String editedRow) throws IOException {
+    String head = "Student,ID,SIS Login ID,Section,Paxos (7)\nPoints Possible,,,,20\n";
+
+    assertThat(filled(sheet(head + editedRow).withGradeColumn("Paxos (7)")))
+        .last()
+        .isEqualTo("Ada,17,ada,S1,4.5");
   }
 
   @Test

@@ -96,6 +96,11 @@ public record Roster(List<Student> students) {
     return RosterTable.readHandEdited(file, RosterColumn::isKnownHeader);
   }
 
+  /** Reads an id, which a spreadsheet may have saved as 17.0 instead of 17. */
+  static String parseId(String cell, String location) {
+    return requireUnrounded(cell, location).replaceFirst("^(\\d+)[.,]0$", "$1");
+  }
+
   /** Rejects a long number that a spreadsheet has rounded to scientific notation. */
   static String requireUnrounded(String text, String location) {
     if (text.matches("\\d([.,]\\d+)?E\\+\\d+")) {

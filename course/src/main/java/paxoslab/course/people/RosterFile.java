@@ -133,6 +133,7 @@ public record RosterFile(
     if (worksheet.isPresent()) {
       return fromWorksheet(worksheet.get(), zone);
     }
+    Worksheet.rejectIncompleteGradebook(table);
     RosterFile roster = fromStaffTable(table, zone);
     requireOneRowEach(table, roster.rows);
     roster.rows.removeIf(row -> isTotalRow(row.student()));
@@ -229,7 +230,7 @@ public record RosterFile(
       CourseZone zone) {
     // Brightspace prefixes "#" to values that a spreadsheet must not treat as numbers.
     Function<RosterColumn, String> identifiers =
-        column -> Roster.requireUnrounded(cells.apply(column).replaceFirst("^#", ""), location);
+        column -> Roster.parseId(cells.apply(column).replaceFirst("^#", ""), location);
     String submission = Roster.requireUnrounded(cells.apply(RosterColumn.SUBMISSION), location);
     String firstAndLastName =
         cells.apply(RosterColumn.FIRST_NAME) + " " + cells.apply(RosterColumn.LAST_NAME);
@@ -256,7 +257,7 @@ public record RosterFile(
             .findFirst()
             .orElseThrow(() ->
                 new CourseException(
-                    location + "no submission and no name; write the submission's name"));
+                    location + "no submission and no name; write one, or delete the row"));
     return Student.undated(
             submission, shownName, email, id, sisId, login, cells.apply(RosterColumn.SECTION))
         .withDetails(

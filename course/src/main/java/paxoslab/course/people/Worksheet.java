@@ -100,18 +100,39 @@ public record Worksheet(
   }
 
   static Optional<Worksheet> recognize(RosterTable table) {
-    // Restore the letter case of Canvas's headers, because its import requires the exact spelling.
-    RosterTable exact =
-        table.withHeader(name ->
-            CANVAS_COLUMNS.stream().filter(name::equalsIgnoreCase).findFirst().orElse(name));
-    List<String> header = exact.header();
-    if (header.containsAll(List.of("ID", "Section"))
-        && (header.contains("Student") || header.contains("LastName"))) {
+    RosterTable exact = withCanvasSpelling(table);
+    if (missingCanvasColumns(exact.header()).isEmpty()) {
       return Optional.of(new Worksheet(Platform.CANVAS, exact, /* gradeColumn= */ 0));
     }
     RosterTable reordered = MoodleLayout.asExported(table);
     return MoodleLayout.findGradeColumn(reordered)
         .map(grade -> new Worksheet(Platform.MOODLE, reordered, grade));
+  }
+
+  /**
+   * Restores the letter case of Canvas's headers, because its import requires the exact spelling.
+   */
+  private static RosterTable withCanvasSpelling(RosterTable table) {
+    return table.withHeader(
+        name -> CANVAS_COLUMNS.stream().filter(name::equalsIgnoreCase).findFirst().orElse(name));
+  }
+
+  private static List<String> missingCanvasColumns(List<String> header) {
+    String nameColumn = header.contains("LastName") ? "LastName" : "Student";
+    return Stream.of(nameColumn, "ID", "Section").filter(name -> !header.contains(name)).toList();
+  }
+
+  /**
+   * Throws if a table that wasn't recognized has Canvas's row of maximums. As a class list, it
+   * would yield no upload, and a student called Points Possible.
+   */
+  static void rejectIncompleteGradebook(RosterTable unrecognized) {
+    if (unrecognized.rows().stream().anyMatch(Worksheet::hasMaximums)) {
+      List<String> missing = missingCanvasColumns(withCanvasSpelling(unrecognized).header());
+      throw new CourseException(
+          "%s: a Canvas gradebook without the column %s; give the table as Canvas exports it"
+              .formatted(unrecognized.file(), String.join(" and ", missing)));
+    }
   }
 
   public boolean isFromMoodle() {
@@ -190,6 +211,16 @@ public record Worksheet(
                 CANVAS_COLUMNS.stream().mapToInt(table.header()::indexOf).filter(i -> i >= 0),
                 IntStream.of(gradeColumn));
     return columns.boxed().toList();
+  }
+
+  /** A student's cells for an upload, without the edits that would hide them from Canvas. */
+  public List<String> uploadCells(Row row) {
+    List<String> cells = new ArrayList<>(row.cells());
+    if (!isFromMoodle()) {
+      cells.replaceAll(String::strip);
+      cells.set(table.header().indexOf("ID"), id(row));
+    }
+    return cells;
   }
 
   /** The columns that are neither the platform's nor a roster's, so the staff have added them. */
@@ -415,7 +446,7 @@ public record Worksheet(
         table.header().contains("LastName")
             ? table.cell(row, "FirstName") + " " + table.cell(row, "LastName")
             : table.cell(row, "Student").replaceFirst("^([^,]+), (.+)$", "$2 $1");
-    String sisId = Roster.requireUnrounded(table.cell(row, "SIS User ID"), location);
+    String sisId = Roster.parseId(table.cell(row, "SIS User ID"), location);
     String login = table.cell(row, "SIS Login ID");
     String section = table.cell(row, "Section");
     Instant submitted =

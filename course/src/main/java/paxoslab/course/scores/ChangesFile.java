@@ -140,7 +140,9 @@ public final class ChangesFile {
     String reason = table.cell(row, "reason");
     String points = typedPoints.replace(',', '.').replace('\u2212', '-');
     boolean isExcuse = points.equalsIgnoreCase(PointChange.EXCUSED);
-    if (!isExcuse && !points.matches("[+-]?\\d{1,6}(\\.\\d{1,2})?")) {
+    if (table.cell(row, "student").isEmpty()) {
+      throw new CourseException(location + "no student; write a name, an address or a login");
+    } else if (!isExcuse && !points.matches("[+-]?\\d{1,6}(\\.\\d{1,2})?")) {
       throw new CourseException(
           location
               + "points is '"

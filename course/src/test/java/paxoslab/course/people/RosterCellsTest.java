@@ -68,6 +68,23 @@ class RosterCellsTest {
     assertThat(first(text).student().email()).isEqualTo("mei@x");
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "name,id,sis_id\nAnn,17.0,501.0",
+        "Student,ID,SIS User ID,Section\nAnn,17.0,501.0,S1"
+      })
+  void idThatWasSavedAsADecimalNumberStaysTheSameId(String text) throws IOException {
+    assertThat(first(text).student().id()).isEqualTo("17");
+    assertThat(first(text).student().sisId()).isEqualTo("501");
+  }
+
+  @Test
+  void gradebookThatLostAColumnIsRejectedWithItsName() {
+    assertThatThrownBy(() -> first("Student,ID,Paxos (7)\nPoints Possible,,20\nAnn,17,"))
+        .hasMessageContainingAll("Canvas", "Section");
+  }
+
   @Test
   void codeFenceAroundATableIsIgnored() throws IOException {
     assertThat(Roster.readTable(file("```csv\nname,email\nAnn,ann@x\n```\n")).rows()).hasSize(1);

@@ -93,6 +93,11 @@ class PointChangeTest {
   }
 
   @Test
+  void changeWithAnEmptyStudentCellIsRejectedAsSuch() {
+    assertThatThrownBy(() -> changes("")).hasMessageContaining("changes.csv:2: no student");
+  }
+
+  @Test
   void nameThatTwoMembersOfATeamShareIsRejected() {
     String namesakes = ROSTER + "Team 7_701,Bob Roe,roe@x,\n";
 
