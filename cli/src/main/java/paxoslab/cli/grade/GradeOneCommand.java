@@ -124,7 +124,7 @@ public final class GradeOneCommand extends LabCommand {
 
   /** The grading settings; {@code seed} is the course's secret, or null. */
   public GradingSettings gradingSettings(@Nullable String seed) throws IOException {
-    return options.gradingSettings(options.rubric(), seed);
+    return options.gradingSettings(options.readLab(), seed);
   }
 
   private void progress(String label, int index, int total) {

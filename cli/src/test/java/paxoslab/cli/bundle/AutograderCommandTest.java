@@ -28,6 +28,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import paxoslab.bundle.StaffTree;
+import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.VerdictWorkers;
@@ -299,7 +300,8 @@ class AutograderCommandTest {
     Submission submission = Submissions.fromPaths(List.of(in)).get(0);
 
     List<String> command =
-        new WorkerCommands(here, options.memory(), options.argumentsWithoutRubric())
+        new WorkerCommands(
+                here, options.memory(), options.argumentsWithoutRubric(CourseFile.DEFAULT))
             .command(submission, root.resolve("r.json"), 0);
 
     assertThat(command).contains("-Xmx268m").containsSubsequence("--memory", "768", "--");
