@@ -6,6 +6,7 @@ import paxoslab.report.GradingListener;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
+import paxoslab.store.Part;
 
 /**
  * Estimates what grading a solution costs, from the events of one run of each test. It reads no
@@ -35,6 +36,6 @@ public final class GradingCost {
       }
     }
     return START_SECONDS
-        + events * (settings.installedLab() == null ? EVENT_SECONDS : LAB_EVENT_SECONDS);
+        + events * (settings.assignment() instanceof Part ? EVENT_SECONDS : LAB_EVENT_SECONDS);
   }
 }

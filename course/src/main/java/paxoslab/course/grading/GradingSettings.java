@@ -1,5 +1,6 @@
 package paxoslab.course.grading;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +17,11 @@ import paxoslab.course.rubric.LabPoints.PartPlan;
 import paxoslab.intake.LeftOut;
 import paxoslab.lab.ConsensusProtocol;
 import paxoslab.lab.InstalledLab;
-import paxoslab.restart.RestartSuite;
 import paxoslab.runner.LessonMethod;
 import paxoslab.solution.Solution;
+import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
+import paxoslab.store.Part;
 
 /**
  * The grading settings that all submissions of a course share.
@@ -66,24 +69,24 @@ public record GradingSettings(
     return points.parts(secret != null);
   }
 
-  /** The lab being graded; null for the parts of the Paxos lab. */
-  @Nullable InstalledLab installedLab() {
-    return lessons().isEmpty() ? null : lessons().get(0).lab();
+  /** The lab of the tests. If they are from several parts of Paxos, it is the last of those. */
+  Assignment assignment() {
+    if (!lessons().isEmpty() && Assignment.of(lessons().getFirst()) instanceof LabAssignment lab) {
+      return lab;
+    }
+    return lessons().stream().map(Part::of).max(Comparator.naturalOrder()).orElse(Part.A);
   }
 
   public GradedPart gradedPart() {
-    InstalledLab installedLab = installedLab();
-    if (installedLab != null) {
-      return installedLab.kit().hasReplicatedServers()
-          ? new GradedPart(
-              installedLab.name(), consensusName(), ConsensusProtocol.baseOf(installedLab).title())
-          : new GradedPart(installedLab.name(), null);
-    } else if (lessons().stream().anyMatch(RestartSuite::has)) {
-      return GradedPart.D;
-    }
-    return lessons().stream().anyMatch(LessonMethod::isStore)
-        ? new GradedPart("B", consensusName())
-        : GradedPart.A;
+    return switch (assignment()) {
+      case Part.A -> GradedPart.A;
+      case Part.B -> new GradedPart(Part.B.name(), consensusName());
+      case Part.D -> GradedPart.D;
+      case LabAssignment(InstalledLab lab) ->
+          lab.kit().hasReplicatedServers()
+              ? new GradedPart(lab.name(), consensusName(), ConsensusProtocol.baseOf(lab).title())
+              : new GradedPart(lab.name(), /* paxos= */ null);
+    };
   }
 
   private String consensusName() {

@@ -40,6 +40,8 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.solution.bytecode.Refusal;
+import paxoslab.store.LabAssignment;
+import paxoslab.store.Part;
 
 /**
  * Grades one submission: reads its sources, compiles and scans them, runs the tests, and writes the
@@ -118,15 +120,15 @@ public record SubmissionGrader(
    * the student's.
    */
   private Sources readSources(Submission submission) {
-    InstalledLab installedLab = settings.installedLab();
     Path path = submission.path();
-    if (installedLab == null) {
-      // The Paxos lab is built in.
-      return SolutionFinder.sources(path.toString(), path);
-    }
-    return settings.peers() == null
-        ? installedLab.sources(path.toString(), path)
-        : installedLab.sourcesWithoutBase(path.toString(), path);
+    return switch (settings.assignment()) {
+      // Part's own method would take the submission for a project, and read its course file.
+      case Part _ -> SolutionFinder.sources(path.toString(), path);
+      case LabAssignment(InstalledLab lab) ->
+          settings.peers() == null
+              ? lab.sources(path.toString(), path)
+              : lab.sourcesWithoutBase(path.toString(), path);
+    };
   }
 
   /**

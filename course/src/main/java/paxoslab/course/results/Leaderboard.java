@@ -72,12 +72,12 @@ public final class Leaderboard {
     Map<Integer, Long> started = new HashMap<>();
     Map<Integer, Long> latencies = new HashMap<>();
     for (TraceEvent event : trace.events()) {
-      if (event instanceof TraceEvent.Call call && call.op().equals("start")) {
-        started.putIfAbsent(call.seq(), call.t());
-      } else if (event instanceof TraceEvent.Result result && result.fate() == Fate.CHOSEN) {
-        Long begin = started.get(result.seq());
+      if (event instanceof TraceEvent.Start start) {
+        started.putIfAbsent(start.seq(), start.t());
+      } else if (event instanceof TraceEvent.StatusIs status && status.fate() == Fate.CHOSEN) {
+        Long begin = started.get(status.seq());
         if (begin != null) {
-          latencies.putIfAbsent(result.seq(), result.t() - begin);
+          latencies.putIfAbsent(status.seq(), status.t() - begin);
         }
       }
     }

@@ -9,6 +9,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile.Fields;
 import paxoslab.runner.LessonMethod;
+import paxoslab.store.Assignment;
+import paxoslab.store.LabAssignment;
 
 /**
  * Rejects the settings of a course file that the resolved points don't fulfil. Errors are recorded
@@ -45,7 +47,10 @@ record PointsCheck(Fields settings, CourseRubric rubric, LabPoints points) {
     Set<String> matches = new TreeSet<>();
     for (LessonMethod test : tests) {
       if (topic.covers(test)) {
-        matches.add(test.lab() == null ? TopicTotal.letterOf(test) : "lab " + test.lab().name());
+        matches.add(
+            Assignment.of(test) instanceof LabAssignment lab
+                ? lab.label()
+                : TopicTotal.letterOf(test));
       }
     }
     if (matches.isEmpty()) {

@@ -20,6 +20,7 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.Sources;
+import paxoslab.store.LabAssignment;
 
 /**
  * Fakes the results for the submissions of {@link HandedIn} by inspecting their sources. They match
@@ -81,11 +82,10 @@ public final class Verdicts {
   }
 
   public static Sources sources(GradingSettings job, Submission submission) {
-    InstalledLab lab = job.installedLab();
     Path path = submission.path();
-    return lab == null
-        ? SolutionFinder.sources(path.toString(), path)
-        : lab.sources(path.toString(), path);
+    return job.assignment() instanceof LabAssignment(InstalledLab lab)
+        ? lab.sources(path.toString(), path)
+        : SolutionFinder.sources(path.toString(), path);
   }
 
   /** A result with the points that the sources name for a lab, of 1000. */
