@@ -109,14 +109,9 @@ final class SoloRecording {
 
   /** True if a trace has an event for the stimulus. The others set up or query the host. */
   private static boolean isEvent(Stimulus stimulus) {
-    return !(stimulus instanceof Stimulus.Created
-        || stimulus instanceof Stimulus.Watch
-        || stimulus instanceof Stimulus.HoldTasks
-        || stimulus instanceof Stimulus.Ask
-        || stimulus instanceof Stimulus.FollowTexts
-        || stimulus instanceof Stimulus.AuditTexts
-        || stimulus instanceof Stimulus.CompareTwins
-        || stimulus instanceof Stimulus.MeasureMemory
-        || stimulus instanceof Stimulus.AuditValues);
+    return stimulus instanceof Stimulus.Input
+        || stimulus instanceof Stimulus.Crash
+        || stimulus instanceof Stimulus.Restart
+        || stimulus instanceof Stimulus.Kill;
   }
 }

@@ -44,7 +44,7 @@ final class ParallelRunner implements AutoCloseable {
    * @param seedStep the distance from one seed to the next
    */
   ParallelRunner(int threadCount, ScheduleRunner schedules, long firstSeed, int seedStep) {
-    this.threads = Executors.newFixedThreadPool(threadCount, Daemons.factory("paxoslab-player"));
+    this.threads = Executors.newFixedThreadPool(threadCount, Thread.ofPlatform().daemon().name("paxoslab-player").factory());
     this.schedules = ThreadLocal.withInitial(() -> schedules.withPool(newPool()));
     this.maxPendingBatches = threadCount * PENDING_BATCHES_PER_THREAD;
     this.seedStep = seedStep;

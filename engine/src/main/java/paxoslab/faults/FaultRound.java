@@ -38,7 +38,7 @@ public record FaultRound(FaultTrial trial) {
       List<FaultFile> faults, boolean runAllTests, Consumer<FaultVerdict> listener)
       throws InterruptedException {
     ExecutorService pool =
-        Executors.newFixedThreadPool(PARALLEL_TRIALS, Daemons.factory("lab-faults"));
+        Executors.newFixedThreadPool(PARALLEL_TRIALS, Thread.ofPlatform().daemon().name("lab-faults").factory());
     try {
       List<Future<Solution>> compiled =
           faults.stream().map(fault -> pool.submit(() -> trial.broken(fault))).toList();

@@ -110,7 +110,7 @@ public sealed interface Effect {
    *
    * @param seq the value's instance at a Paxos peer; -1 at a server
    * @param text the string that a server holds; empty at a Paxos peer
-   * @param input the number of the {@linkplain Stimulus#isInput input} that brought it
+   * @param input the number of the {@linkplain Stimulus.Input input} that brought it
    * @param lateInput that of a message after which a field held it although none had before, or -1
    * @param others how many other values it is known to hold
    * @param holder null if no field leads to the value

@@ -15,7 +15,7 @@ public record WaitingTask(
   /**
    * Links a task to the events of its run.
    *
-   * @param startInput the number of the {@linkplain Stimulus#isInput input} that started it
+   * @param startInput the number of the {@linkplain Stimulus.Input input} that started it
    * @param spawnLine the student's line that spawned it, or null
    * @param waitInput the number of the input at which its latest wait began
    * @param waits how often in a row it has waited at the same line

@@ -1,5 +1,8 @@
 package paxoslab.net;
 
+import static java.util.Objects.requireNonNull;
+
+import paxoslab.wire.Value;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -8,7 +11,6 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
@@ -132,13 +134,12 @@ final class TraceMerger {
 
   private void mergeAll() throws IOException {
     for (LogCursor log = earliestReadyLog(); log != null; log = earliestReadyLog()) {
-      TurnFile.Entry entry = Objects.requireNonNull(log.head);
+      TurnFile.Entry entry = requireNonNull(log.head);
       mergeFaultsUpTo(entry.t());
       advanceClockTo(entry.t());
-      if (entry instanceof TurnFile.Turn turn) {
-        mergeTurn(log, turn);
-      } else {
-        mergeDrop((TurnFile.Dropped) entry);
+      switch (entry) {
+        case TurnFile.Turn turn -> mergeTurn(log, turn);
+        case TurnFile.Dropped dropped -> mergeDrop(dropped);
       }
       log.advance();
     }
@@ -165,7 +166,7 @@ final class TraceMerger {
       TurnFile.Entry head = log.head;
       if (head != null
           && isReady(head)
-          && (earliest == null || head.t() < Objects.requireNonNull(earliest.head).t())) {
+          && (earliest == null || head.t() < requireNonNull(earliest.head).t())) {
         earliest = log;
       }
     }
@@ -174,12 +175,11 @@ final class TraceMerger {
 
   /** False if the entry refers to a message whose sending is not yet in the trace. */
   private boolean isReady(TurnFile.Entry entry) {
-    if (entry instanceof TurnFile.Dropped dropped) {
-      return wasSent(dropped.call(), dropped.isReply());
-    }
-    TurnFile.Turn turn = (TurnFile.Turn) entry;
-    return turn.call() == null
+    return switch (entry) {
+      case TurnFile.Dropped dropped -> wasSent(dropped.call(), dropped.isReply());
+      case TurnFile.Turn turn -> turn.call() == null
         || wasSent(turn.call(), turn.stimulus() instanceof Stimulus.ReplyArrived);
+    };
   }
 
   private boolean wasSent(CallId call, boolean isReply) {
@@ -194,24 +194,17 @@ final class TraceMerger {
   }
 
   private RpcEvents eventsOf(CallId call) {
-    return Objects.requireNonNull(calls.get(call), "a call is sent before it arrives");
+    return requireNonNull(calls.get(call), "a call is sent before it arrives");
   }
 
   // ---- turns ----
 
   private void mergeTurn(LogCursor log, TurnFile.Turn turn) {
-    Stimulus stimulus = turn.stimulus();
     Incarnation incarnation = log.reader.incarnation;
     HostState host = log.hosts.computeIfAbsent(turn.host(), number -> addHost(incarnation, number));
-    CallId call = turn.call();
-    TraceEvent event =
-        call != null ? writeRpcStimulus(stimulus, call) : writeLocalStimulus(host, stimulus);
-    int cause = event == null ? TraceEvent.NONE : event.id();
-    if (stimulus instanceof Stimulus.Deliver deliver) {
-      host.deliveries.put(deliver.delivery(), new Delivery(Objects.requireNonNull(call), cause));
-    } else if (stimulus instanceof Stimulus.Invoke operation) {
-      host.operation = operation;
-    }
+    // Only an input has an event of its own; the launcher records restarts.
+    int cause = turn.stimulus() instanceof Stimulus.Input input
+       ? mergeInput(host, input, turn.call()).id() : TraceEvent.NONE;
     for (Effect effect : turn.effects()) {
       if (effect instanceof Effect.SendRequest send) {
         CallId newCall =
@@ -234,51 +227,57 @@ final class TraceMerger {
     return new HostState(nodes.size() - 1);
   }
 
-  /** Writes the event for the arrival of an RPC's request or reply, or for its timeout. */
-  private TraceEvent writeRpcStimulus(Stimulus stimulus, CallId call) {
-    RpcEvents rpcEvents = eventsOf(call);
-    TraceEvent.Send send = rpcEvents.request;
-    if (stimulus instanceof Stimulus.Deliver) {
-      return journal.write(
+  /**
+   * Writes the event of an input.
+   *
+   * @param call the RPC of a request, reply or timeout
+   */
+  private TraceEvent mergeInput(HostState host, Stimulus.Input input, @Nullable CallId call) {
+    int node = host.node;
+    return switch (input) {
+      case Stimulus.Deliver(int delivery, _) -> writeDelivery(host, delivery, requireNonNull(call));
+      case Stimulus.ReplyArrived _ -> writeReplyArrival(eventsOf(requireNonNull(call)));
+      case Stimulus.NoReply _ -> writeTimeout(eventsOf(requireNonNull(call)).request);
+      case Stimulus.TimerFired(int timer) -> writeTimerOrSync(host, timer);
+      case Stimulus.Start(int seq, Value value) ->
+          journal.write((id, t) -> new TraceEvent.Start(id, t, node, seq, value));
+      case Stimulus.Done(int seq) -> journal.write((id, t) -> new TraceEvent.Done(id, t, node, seq));
+      case Stimulus.Invoke operation -> {
+        host.operation = operation;
+        yield journal.writeCall(node, operation);
+      }
+    };
+  }
+
+  private TraceEvent writeDelivery(HostState host, int delivery, CallId call) {
+    TraceEvent.Send send = eventsOf(call).request;
+    TraceEvent event = journal.write(
           (id, t) -> new TraceEvent.Deliver(id, t, send.rpc(), send.from(), send.to(), send.id()));
-    } else if (stimulus instanceof Stimulus.ReplyArrived) {
-      return journal.write((id, t) ->
+    host.deliveries.put(delivery, new Delivery(call, event.id()));
+    return event;
+  }
+
+  private TraceEvent writeReplyArrival(RpcEvents rpcEvents) {
+    TraceEvent.Send send = rpcEvents.request;
+    return journal.write((id, t) ->
           new TraceEvent.DeliverReply(
               id, t, send.rpc(), send.to(), send.from(), rpcEvents.replyEvent));
-    }
+  }
+
+  private TraceEvent writeTimeout(TraceEvent.Send send) {
     return journal.write(
         (id, t) -> new TraceEvent.Timeout(id, t, send.rpc(), send.from(), send.id()));
   }
 
-  /**
-   * Writes the event for a timer or an application's call. Returns null for any other stimulus,
-   * such as a host's creation, because it has no event.
-   */
-  private @Nullable TraceEvent writeLocalStimulus(HostState host, Stimulus stimulus) {
-    int node = host.node;
-    if (stimulus instanceof Stimulus.TimerFired fired) {
-      Integer syncEvent = host.syncEvents.remove(fired.timer());
-      if (syncEvent != null) {
-        return journal.write((id, t) ->
-            new TraceEvent.Disk(
-                id,
-                t,
-                node,
-                DiskOp.SYNCED,
-                /* name= */ null,
-                /* value= */ null,
-                syncEvent,
-                /* at= */ null));
-      }
-      int setBy = Objects.requireNonNull(host.timerCauses.remove(fired.timer()));
-      return journal.write((id, t) -> new TraceEvent.Timer(id, t, node, setBy));
-    } else if (stimulus instanceof Stimulus.Start start) {
-      return journal.write(
-          (id, t) -> new TraceEvent.Start(id, t, node, start.seq(), start.value()));
-    } else if (stimulus instanceof Stimulus.Invoke invoke) {
-      return journal.writeCall(node, invoke);
+  private TraceEvent writeTimerOrSync(HostState host, int timer) {
+    Integer syncEvent = host.syncEvents.remove(timer);
+    if (syncEvent != null) {
+      return journal.write((id, t) ->
+          new TraceEvent.Disk(
+              id, t, host.node, DiskOp.SYNCED, /* name= */ null, /* value= */ null, syncEvent, /* at= */ null));
     }
-    return null;
+    int setBy = requireNonNull(host.timerCauses.remove(timer));
+    return journal.write((id, t) -> new TraceEvent.Timer(id, t, host.node, setBy));
   }
 
   private void writeRequest(HostState host, CallId call, Effect.SendRequest send, int cause) {
@@ -291,7 +290,7 @@ final class TraceMerger {
   }
 
   private void writeReply(HostState host, Effect.SendReply send) {
-    Delivery delivery = Objects.requireNonNull(host.deliveries.remove(send.delivery()));
+    Delivery delivery = requireNonNull(host.deliveries.remove(send.delivery()));
     RpcEvents rpcEvents = eventsOf(delivery.call);
     TraceEvent.Send request = rpcEvents.request;
     rpcEvents.replyEvent = journal.next();
@@ -313,7 +312,7 @@ final class TraceMerger {
     if (effect instanceof Effect.SetTimer setTimer) {
       host.timerCauses.put(setTimer.timer(), cause);
     } else if (effect instanceof Effect.Completed completed) {
-      journal.writeResult(node, Objects.requireNonNull(host.operation), completed, cause);
+      journal.writeResult(node, requireNonNull(host.operation), completed, cause);
     } else if (effect instanceof Effect.Fault failure) {
       // This is a failure of the student's code, and not an injected fault.
       int lastEvent = journal.next() - 1;

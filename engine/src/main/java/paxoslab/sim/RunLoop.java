@@ -228,8 +228,8 @@ final class RunLoop implements Conductor {
         world.agenda.take(due);
         advanceTimeTo(due.time());
         int chainLength = due.chain();
-        world.traffic.chain(
-            chainLength); // Items that this one causes without delay continue its chain.
+        // Items that this one causes without delay continue its chain.
+ world.traffic.chain(chainLength);
         if (chainLength > MAX_CHAIN_LENGTH) {
           fault = PeerFault.timeStandsStill(due.item().peer(), world.journal.latest());
           stopped = true;
@@ -338,21 +338,25 @@ final class RunLoop implements Conductor {
   private @Nullable PendingStimulus dispatch(Agenda.Item item) {
     if (world.pauses.postponeIfPaused(item)) {
       return null;
-    } else if (item instanceof Agenda.Arrival arrival) {
-      return world.traffic.arrive(arrival);
-    } else if (item instanceof Agenda.CallExpires expiry) {
-      return world.traffic.expire(expiry.rpc());
-    } else if (item instanceof Agenda.TimerRings timer) {
-      if (world.now() < earliestEnd) {
-        planner.onTimer(timer, Math.min(earliestEnd, deadline), Integer.MAX_VALUE);
-      } else {
-        planner.onTimer(timer, deadline, eventsLeft.getAsInt());
-      }
-      return world.traffic.ring(timer);
-    } else if (item instanceof Agenda.DiskSynced sync) {
-      return world.disks.completeSync(sync);
     }
-    ((Agenda.Act) item).action().run();
-    return null;
+    return switch (item) {
+      case Agenda.Arrival arrival -> world.traffic.arrive(arrival);
+      case Agenda.CallExpires expiry -> world.traffic.expire(expiry.rpc());
+      case Agenda.TimerRings timer -> ring(timer);
+      case Agenda.DiskSynced sync -> world.disks.completeSync(sync);
+      case Agenda.Act act -> {
+ act.action().run();
+        yield null;
+      }
+    };
+  }
+
+  private @Nullable PendingStimulus ring(Agenda.TimerRings timer) {
+    if (world.now() < earliestEnd) {
+      planner.onTimer(timer, Math.min(earliestEnd, deadline), Integer.MAX_VALUE);
+    } else {
+      planner.onTimer(timer, deadline, eventsLeft.getAsInt());
+    }
+    return world.traffic.ring(timer);
   }
 }

@@ -16,13 +16,13 @@ final class SearchStatistics {
 
   /** False if {@link #record} ignores this kind of event. */
   static boolean isCounted(TraceEvent event) {
-    return event instanceof TraceEvent.Call
+    return event instanceof TraceEvent.Invoke
         || event instanceof TraceEvent.Kill
         || event instanceof TraceEvent.Restart;
   }
 
   void record(TraceEvent event) {
-    if (event instanceof TraceEvent.Call call && call.isStores()) {
+    if (event instanceof TraceEvent.Invoke call) {
       countsByOperation.merge(call.op(), 1, Integer::sum);
     } else if (event instanceof TraceEvent.Kill) {
       crashes++;

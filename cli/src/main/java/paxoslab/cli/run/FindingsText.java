@@ -102,7 +102,7 @@ record FindingsText(Trace trace, List<Finding> findings, boolean truncated) {
   private int instanceCount() {
     Set<Integer> seen = new HashSet<>();
     for (TraceEvent event : trace.events()) {
-      if (event instanceof TraceEvent.Call call && call.op().equals("start")) {
+      if (event instanceof TraceEvent.Start call) {
         seen.add(call.seq());
       } else if (event instanceof TraceEvent.Send send
           && !(send.msg() instanceof SeqArgs || Messages.isOfStore(send.msg()))) {

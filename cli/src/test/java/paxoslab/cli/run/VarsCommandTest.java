@@ -201,9 +201,7 @@ class VarsCommandTest {
     TraceEvent max =
         trace.events().stream()
             .filter(event ->
-                event instanceof TraceEvent.Result one
-                    && one.op().equals("max")
-                    && one.number() == 1)
+                event instanceof TraceEvent.MaxIs answer && answer.number() == 1)
             .reduce((earlier, later) -> later)
             .orElseThrow();
 

@@ -76,7 +76,7 @@ final class NodeHistory {
         || (event instanceof PeerCall && testCallsPeer);
   }
 
-  /** The event of an {@linkplain paxoslab.host.Stimulus#isInput input}. */
+  /** The event of an {@linkplain paxoslab.host.Stimulus.Input input}. */
   Optional<TraceEvent> input(int number) {
     return number == 0 ? Optional.ofNullable(restart) : element(inputs, number - 1);
   }

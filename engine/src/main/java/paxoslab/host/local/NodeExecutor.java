@@ -98,7 +98,7 @@ final class NodeExecutor {
   /** The virtual time in microseconds. */
   long now;
 
-  /** The number of the latest {@linkplain paxoslab.host.Stimulus#isInput input}. */
+  /** The number of the latest {@linkplain paxoslab.host.Stimulus.Input input}. */
   int input;
 
   /** The running task; null while inline code or no code runs. */

@@ -34,24 +34,16 @@ final class Probes {
     probe = null;
   }
 
-  /** Applies a stimulus that occurs only in diagnostic replays. */
-  void apply(Stimulus stimulus) {
-    if (stimulus instanceof Stimulus.StopAfter stop) {
-      probe = new Probe(Probe.Kind.STOP, stop.lines());
-    } else if (stimulus instanceof Stimulus.Invert invert) {
-      probe = new Probe(Probe.Kind.INVERT, invert.condition());
-    } else if (stimulus instanceof Stimulus.Deny deny) {
-      probe = new Probe(Probe.Kind.DENY, deny.answer());
-    } else if (stimulus instanceof Stimulus.FollowReads) {
-      followsReads = true;
-    } else if (stimulus instanceof Stimulus.Follow follow) {
-      firstFollowedSeq = follow.seq();
-    } else if (stimulus instanceof Stimulus.Seek seek) {
-      probe = new Probe(Probe.Kind.SEEK, seek.number());
-    } else if (stimulus instanceof Stimulus.Change change) {
-      guard.change(change.step());
-    } else if (stimulus instanceof Stimulus.Survey) {
-      guard.survey();
+  void apply(Stimulus.Replay stimulus) {
+    switch (stimulus) {
+      case Stimulus.StopAfter(int lines) -> probe = new Probe(Probe.Kind.STOP, lines);
+      case Stimulus.Invert(int condition) -> probe = new Probe(Probe.Kind.INVERT, condition);
+      case Stimulus.Deny(int answer) -> probe = new Probe(Probe.Kind.DENY, answer);
+      case Stimulus.Seek(int number) -> probe = new Probe(Probe.Kind.SEEK, number);
+      case Stimulus.Follow(int seq) -> firstFollowedSeq = seq;
+      case Stimulus.FollowReads() -> followsReads = true;
+      case Stimulus.Change(int step) -> guard.change(step);
+      case Stimulus.Survey() -> guard.survey();
     }
   }
 
