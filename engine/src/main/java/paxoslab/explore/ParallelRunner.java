@@ -14,7 +14,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import paxoslab.host.CarrierPool;
-import paxoslab.util.Daemons;
 
 /**
  * Runs schedules ahead on several threads, and returns them in the order of their seeds, so that a
@@ -44,7 +43,9 @@ final class ParallelRunner implements AutoCloseable {
    * @param seedStep the distance from one seed to the next
    */
   ParallelRunner(int threadCount, ScheduleRunner schedules, long firstSeed, int seedStep) {
-    this.threads = Executors.newFixedThreadPool(threadCount, Thread.ofPlatform().daemon().name("paxoslab-player").factory());
+    this.threads =
+        Executors.newFixedThreadPool(
+            threadCount, Thread.ofPlatform().daemon().name("paxoslab-player").factory());
     this.schedules = ThreadLocal.withInitial(() -> schedules.withPool(newPool()));
     this.maxPendingBatches = threadCount * PENDING_BATCHES_PER_THREAD;
     this.seedStep = seedStep;

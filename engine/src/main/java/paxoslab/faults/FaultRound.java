@@ -10,7 +10,6 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 import paxoslab.solution.Solution;
-import paxoslab.util.Daemons;
 
 /**
  * Runs a {@link FaultTrial} for each of many seeded bugs, two at a time. The results don't depend
@@ -38,7 +37,8 @@ public record FaultRound(FaultTrial trial) {
       List<FaultFile> faults, boolean runAllTests, Consumer<FaultVerdict> listener)
       throws InterruptedException {
     ExecutorService pool =
-        Executors.newFixedThreadPool(PARALLEL_TRIALS, Thread.ofPlatform().daemon().name("lab-faults").factory());
+        Executors.newFixedThreadPool(
+            PARALLEL_TRIALS, Thread.ofPlatform().daemon().name("lab-faults").factory());
     try {
       List<Future<Solution>> compiled =
           faults.stream().map(fault -> pool.submit(() -> trial.broken(fault))).toList();

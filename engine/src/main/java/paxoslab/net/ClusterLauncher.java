@@ -8,17 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.child.HostCodecs;
 import paxoslab.host.NodeList;
@@ -26,7 +22,6 @@ import paxoslab.host.Stimulus;
 import paxoslab.sim.Journal;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Header;
-import paxoslab.trace.NetworkCut;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.util.files.Folders;
@@ -287,41 +282,20 @@ public final class ClusterLauncher implements AutoCloseable {
    * @return all groups in the same format, with a warning if none is a majority
    */
   public synchronized String partition(String groups) throws IOException {
-    int[] groupByNode = parseGroups(groups);
-    Collection<List<Server>> sides =
-        servers.stream()
-            .collect(
-                Collectors.groupingBy(
-                    server -> groupByNode[server.node], TreeMap::new, Collectors.toList()))
-            .values();
-    if (sides.size() == 1) {
-      throw new IllegalArgumentException("\"" + groups + "\" leaves all servers together");
-    }
-    servers.forEach(server -> server.group = groupByNode[server.node]);
-    updateLinks();
-    String description =
-        sides.stream().map(ClusterLauncher::joinNames).collect(Collectors.joining(" | "));
-    // A trace lists the servers by index, so "s0 | s1 s2" or "p0 | p1 p2" becomes "0 | 1 2".
-    recordFault((id, t) -> new TraceEvent.Partition(id, t, description.replaceAll("[sp]", "")));
-    boolean hasMajority = sides.stream().anyMatch(side -> 2 * side.size() > servers.size());
-    return hasMajority ? description : description + "; none of these groups is a majority";
-  }
-
-  /** Returns each server's group number. The unnamed servers share the last number. */
-  private int[] parseGroups(String groups) {
-    List<List<String>> namedGroups = NetworkCut.names(groups);
-    int[] groupByNode = new int[servers.size()];
-    Arrays.fill(groupByNode, namedGroups.size());
-    for (int group = 0; group < namedGroups.size(); group++) {
-      for (String name : namedGroups.get(group)) {
-        groupByNode[serverNamed(name).node] = group;
+    ServerPartition partition =
+        ServerPartition.parse(groups, servers.size(), name -> serverNamed(name).node);
+    for (int group = 0; group < partition.groups().size(); group++) {
+      for (int node : partition.groups().get(group)) {
+        servers.get(node).group = group;
       }
     }
-    return groupByNode;
-  }
-
-  private static String joinNames(List<Server> servers) {
-    return servers.stream().map(server -> server.name).collect(Collectors.joining(" "));
+    updateLinks();
+    // A trace lists the servers by index.
+    recordFault((id, t) -> new TraceEvent.Partition(id, t, partition.format(String::valueOf)));
+    String description = partition.format(names()::get);
+    return partition.hasMajority()
+        ? description
+        : description + "; none of these groups is a majority";
   }
 
   /** Delays each message to and from a server by this time; returns a description. */

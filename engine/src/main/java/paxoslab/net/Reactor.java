@@ -3,19 +3,14 @@ package paxoslab.net;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Set;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.apache.commons.io.function.Uncheck;
@@ -43,8 +38,8 @@ import paxoslab.wire.Value;
  * time, by calling back into this class, which is its {@link Conductor}:
  *
  * <ol>
- *   <li>{@link #next} picks a stimulus (an input, such as a message or a timer), from the agenda if
- *       one is due, or else from the inbox.
+ *   <li>{@link #next} picks a stimulus (an input, such as a message or a timer), from its {@link
+ *       ActionQueue}.
  *   <li>A host handles the stimulus, and returns its effects.
  *   <li>{@link #ended} logs the turn, and only then executes the effects, such as sending messages.
  * </ol>
@@ -57,6 +52,9 @@ final class Reactor implements Conductor {
 
   /** A disk sync takes as long as in the tests, so that a peer can be killed during one. */
   private static final long SYNC_MICROS = 2_000;
+
+  /** The delivery number of a request in transit, which the receiver replaces by its own. */
+  private static final int UNNUMBERED = 0;
 
   /** Carries messages to the servers' processes. It may lose or delay them. */
   interface Transport {
@@ -74,16 +72,8 @@ final class Reactor implements Conductor {
   private final LongSupplier clock;
   private final Transport transport;
 
-  /** Input from any thread: messages and users' requests. */
-  private final BlockingQueue<Action> inbox = new LinkedBlockingQueue<>();
-
-  /** Actions that are due at a given time, such as timers and RPC timeouts. */
-  private final PriorityQueue<Scheduled> agenda =
-      new PriorityQueue<>(
-          Comparator.comparingLong(Scheduled::time).thenComparingLong(Scheduled::order));
-
-  /** Numbers the scheduled actions, so that those due at the same time keep their order. */
-  private long scheduledCount;
+  /** Timers and RPC timeouts, and input from any thread: messages and users' requests. */
+  private final ActionQueue<Action> actions;
 
   /** The server and the clients, by host number. */
   private final Map<Integer, HostState> hostStates = new HashMap<>();
@@ -100,20 +90,23 @@ final class Reactor implements Conductor {
   private long now;
 
   /** The input of the current or latest turn; null before the first. */
-  private @Nullable Input currentInput;
+  private @Nullable TurnInput currentInput;
 
   /** The failure of the student's code, which ends the loop. */
   private Effect.@Nullable Fault fault;
 
   /** Work for the loop. It returns the input for a turn, or null if no turn is needed. */
   private interface Action {
-    @Nullable Input perform() throws IOException;
+    @Nullable TurnInput perform() throws IOException;
   }
 
-  private record Scheduled(long time, long order, Action action) {}
-
   /** A stimulus for a host, and the RPC that it belongs to, if any. */
-  private record Input(HostState to, Stimulus stimulus, @Nullable CallId call) {}
+  private record TurnInput(HostState to, Stimulus stimulus, @Nullable CallId call) {
+    /** A stimulus that belongs to no RPC. */
+    TurnInput(HostState to, Stimulus stimulus) {
+      this(to, stimulus, /* call= */ null);
+    }
+  }
 
   /** A host in this process, with its pending calls, timers and requests. */
   private static final class HostState {
@@ -156,6 +149,7 @@ final class Reactor implements Conductor {
     this.incarnation = incarnation;
     this.log = log;
     this.clock = clock;
+    this.actions = new ActionQueue<>(clock);
     this.transport = transport;
     this.server = createHost(Incarnation.SERVER_HOST);
   }
@@ -176,7 +170,7 @@ final class Reactor implements Conductor {
    */
   Effect.Fault run() throws IOException {
     if (currentInput == null) {
-      // This runs before everything that is already in the inbox.
+      // This runs before everything that is already posted.
       schedule(0, () -> toServer(incarnation.firstStimulus()));
     }
     return drive(this).orElseThrow();
@@ -198,7 +192,7 @@ final class Reactor implements Conductor {
 
   /** Queues a message from another process. */
   void receive(Envelope envelope) {
-    inbox.add(() -> route(envelope));
+    actions.post(() -> route(envelope));
   }
 
   /** Records that a message was dropped. */
@@ -207,7 +201,7 @@ final class Reactor implements Conductor {
       log.write(new TurnFile.Dropped(clock.getAsLong(), envelope.call(), envelope.isReply(), why));
     } catch (IOException e) {
       // Rethrow in the event loop, so that the process stops.
-      inbox.add(() -> {
+      actions.post(() -> {
         throw e;
       });
     }
@@ -226,22 +220,22 @@ final class Reactor implements Conductor {
       return Optional.empty();
     }
     CompletableFuture<String> result = new CompletableFuture<>();
-    inbox.add(() -> assignToClient(op, key, value, result));
+    actions.post(() -> assignToClient(op, key, value, result));
     return Optional.of(result);
   }
 
   /** Starts an instance at this process's peer. */
   void start(int seq, String value) {
-    inbox.add(() -> toServer(new Stimulus.Watch(seq)));
-    inbox.add(() -> toServer(new Stimulus.Start(seq, new Value.Text(value))));
+    actions.post(() -> toServer(new Stimulus.Watch(seq)));
+    actions.post(() -> toServer(new Stimulus.Start(seq, new Value.Text(value))));
   }
 
   /** Asks this process's peer for the status of an instance. */
   CompletableFuture<Effect.StatusIs> status(int seq) {
     CompletableFuture<Effect.StatusIs> result = new CompletableFuture<>();
     // Watch makes the host report the status, which the second action then reads.
-    inbox.add(() -> toServer(new Stimulus.Watch(seq)));
-    inbox.add(() -> {
+    actions.post(() -> toServer(new Stimulus.Watch(seq)));
+    actions.post(() -> {
       result.complete(Objects.requireNonNull(statuses.get(seq), "a watched instance"));
       return null;
     });
@@ -253,7 +247,7 @@ final class Reactor implements Conductor {
   @Override
   public @Nullable Cue next() {
     try {
-      Input input = null;
+      TurnInput input = null;
       while (input == null && fault == null) {
         input = awaitAction().perform();
       }
@@ -266,11 +260,11 @@ final class Reactor implements Conductor {
   /** Prepares a recorded turn of the server for replay. */
   Cue replayTurn(TurnFile.Turn recorded) {
     now = recorded.t();
-    return beginTurn(new Input(server, recorded.stimulus(), recorded.call()));
+    return beginTurn(new TurnInput(server, recorded.stimulus(), recorded.call()));
   }
 
   /** Prepares a stimulus for a host, and updates the host's pending calls, timers and requests. */
-  private Cue beginTurn(Input input) {
+  private Cue beginTurn(TurnInput input) {
     currentInput = input;
     HostState to = input.to;
     if (input.stimulus instanceof Stimulus.Deliver deliver) {
@@ -286,33 +280,17 @@ final class Reactor implements Conductor {
   }
 
   private Action awaitAction() {
-    while (true) {
-      Scheduled earliest = agenda.peek();
-      long waitMicros = earliest == null ? Long.MAX_VALUE : earliest.time() - clock.getAsLong();
-      Action action = null;
-      if (earliest != null && waitMicros <= 0) {
-        action = agenda.remove().action();
-      } else {
-        try {
-          action = inbox.poll(waitMicros, TimeUnit.MICROSECONDS);
-        } catch (InterruptedException e) {
-          // An interrupted task may have left the flag set; nothing interrupts this wait itself.
-          continue;
-        }
-      }
-      if (action != null) {
-        now = Math.max(now, clock.getAsLong());
-        return action;
-      }
-    }
+    Action action = actions.take();
+    now = Math.max(now, clock.getAsLong());
+    return action;
   }
 
   private void schedule(long delayMicros, Action action) {
-    agenda.add(new Scheduled(now + delayMicros, scheduledCount++, action));
+    actions.schedule(now + delayMicros, action);
   }
 
-  private Input toServer(Stimulus stimulus) {
-    return new Input(server, stimulus, /* call= */ null);
+  private TurnInput toServer(Stimulus stimulus) {
+    return new TurnInput(server, stimulus);
   }
 
   private HostState createHost(int number) {
@@ -334,28 +312,28 @@ final class Reactor implements Conductor {
   }
 
   /** Gives an operation to an idle client. If there is none, creates one and tries again. */
-  private Input assignToClient(
+  private TurnInput assignToClient(
       Stimulus.Op op, String key, @Nullable String value, CompletableFuture<String> result) {
     HostState client = idleClients.poll();
     if (client == null) {
       HostState newClient = createHost(nextClient++);
       idleClients.add(newClient);
       schedule(0, () -> assignToClient(op, key, value, result));
-      return new Input(newClient, new Stimulus.Created(), /* call= */ null);
+      return new TurnInput(newClient, new Stimulus.Created());
     }
     client.result = result;
-    return new Input(
-        client, Stimulus.Invoke.of(client.operationCount++, op, key, value), /* call= */ null);
+    return new TurnInput(client, Stimulus.Invoke.of(client.operationCount++, op, key, value));
   }
 
   /**
    * Addresses a request to the server, and a reply to its caller. Drops a reply, and returns null,
    * if the caller is gone or no longer waits.
    */
-  private @Nullable Input route(Envelope envelope) {
+  private @Nullable TurnInput route(Envelope envelope) {
     CallId call = envelope.call();
     if (envelope.stimulus() instanceof Stimulus.Deliver deliver) {
-      return new Input(server, new Stimulus.Deliver(server.nextDelivery, deliver.request()), call);
+      return new TurnInput(
+          server, new Stimulus.Deliver(server.nextDelivery, deliver.request()), call);
     }
     HostState caller =
         call.incarnation() == incarnation.number() ? hostStates.get(call.host()) : null;
@@ -363,14 +341,14 @@ final class Reactor implements Conductor {
       recordDrop(envelope, caller == null ? Why.DEAD : Why.LATE);
       return null;
     }
-    return new Input(caller, envelope.stimulus(), call);
+    return new TurnInput(caller, envelope.stimulus(), call);
   }
 
   // ---- a turn's effects ----
 
   @Override
   public void ended(Host host, List<Effect> effects) {
-    Input turn = Objects.requireNonNull(currentInput, "a turn has a stimulus");
+    TurnInput turn = Objects.requireNonNull(currentInput, "a turn has a stimulus");
     Uncheck.accept(
         log::write, new TurnFile.Turn(now, turn.to.number, turn.call, turn.stimulus, effects));
     executeEffects(effects, this::send);
@@ -382,7 +360,7 @@ final class Reactor implements Conductor {
 
   private void send(int to, Envelope envelope) {
     if (isLocal(to)) {
-      // Use the inbox, so that a chain of messages to itself can't starve other input.
+      // Queue it, so that a chain of messages to itself can't starve other input.
       receive(envelope);
     } else {
       transport.send(to, envelope);
@@ -408,12 +386,11 @@ final class Reactor implements Conductor {
     if (effect instanceof Effect.SendRequest send) {
       CallId call = new CallId(incarnation.node(), incarnation.number(), from.number, send.call());
       from.pendingCalls.add(send.call());
-      Input noReply = new Input(from, new Stimulus.NoReply(send.call()), call);
+      TurnInput noReply = new TurnInput(from, new Stimulus.NoReply(send.call()), call);
       schedule(
           Header.RPC_TIMEOUT_MICROS,
           () -> from.pendingCalls.contains(send.call()) ? noReply : null);
-      // The receiver replaces the 0 by its own delivery number.
-      sender.send(send.to(), new Envelope(call, new Stimulus.Deliver(0, send.request())));
+      sender.send(send.to(), new Envelope(call, new Stimulus.Deliver(UNNUMBERED, send.request())));
     } else if (effect instanceof Effect.SendReply send) {
       CallId call = Objects.requireNonNull(from.unansweredRequests.remove(send.delivery()));
       sender.send(
@@ -437,7 +414,7 @@ final class Reactor implements Conductor {
 
   private void setTimer(HostState owner, int timer, long micros) {
     owner.pendingTimers.add(timer);
-    Input fired = new Input(owner, new Stimulus.TimerFired(timer), /* call= */ null);
+    TurnInput fired = new TurnInput(owner, new Stimulus.TimerFired(timer));
     schedule(micros, () -> owner.pendingTimers.contains(timer) ? fired : null);
   }
 }

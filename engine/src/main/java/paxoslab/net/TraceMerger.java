@@ -2,7 +2,6 @@ package paxoslab.net;
 
 import static java.util.Objects.requireNonNull;
 
-import paxoslab.wire.Value;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -23,6 +22,7 @@ import paxoslab.trace.Header.Node;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.wire.Value;
 
 /**
  * Merges the logs of a run of real processes into one trace, like the trace of a simulated run.
@@ -177,8 +177,9 @@ final class TraceMerger {
   private boolean isReady(TurnFile.Entry entry) {
     return switch (entry) {
       case TurnFile.Dropped dropped -> wasSent(dropped.call(), dropped.isReply());
-      case TurnFile.Turn turn -> turn.call() == null
-        || wasSent(turn.call(), turn.stimulus() instanceof Stimulus.ReplyArrived);
+      case TurnFile.Turn turn ->
+          turn.call() == null
+              || wasSent(turn.call(), turn.stimulus() instanceof Stimulus.ReplyArrived);
     };
   }
 
@@ -203,8 +204,10 @@ final class TraceMerger {
     Incarnation incarnation = log.reader.incarnation;
     HostState host = log.hosts.computeIfAbsent(turn.host(), number -> addHost(incarnation, number));
     // Only an input has an event of its own; the launcher records restarts.
-    int cause = turn.stimulus() instanceof Stimulus.Input input
-       ? mergeInput(host, input, turn.call()).id() : TraceEvent.NONE;
+    int cause =
+        turn.stimulus() instanceof Stimulus.Input input
+            ? mergeInput(host, input, turn.call()).id()
+            : TraceEvent.NONE;
     for (Effect effect : turn.effects()) {
       if (effect instanceof Effect.SendRequest send) {
         CallId newCall =
@@ -241,7 +244,8 @@ final class TraceMerger {
       case Stimulus.TimerFired(int timer) -> writeTimerOrSync(host, timer);
       case Stimulus.Start(int seq, Value value) ->
           journal.write((id, t) -> new TraceEvent.Start(id, t, node, seq, value));
-      case Stimulus.Done(int seq) -> journal.write((id, t) -> new TraceEvent.Done(id, t, node, seq));
+      case Stimulus.Done(int seq) ->
+          journal.write((id, t) -> new TraceEvent.Done(id, t, node, seq));
       case Stimulus.Invoke operation -> {
         host.operation = operation;
         yield journal.writeCall(node, operation);
@@ -251,8 +255,9 @@ final class TraceMerger {
 
   private TraceEvent writeDelivery(HostState host, int delivery, CallId call) {
     TraceEvent.Send send = eventsOf(call).request;
-    TraceEvent event = journal.write(
-          (id, t) -> new TraceEvent.Deliver(id, t, send.rpc(), send.from(), send.to(), send.id()));
+    TraceEvent event =
+        journal.write((id, t) ->
+            new TraceEvent.Deliver(id, t, send.rpc(), send.from(), send.to(), send.id()));
     host.deliveries.put(delivery, new Delivery(call, event.id()));
     return event;
   }
@@ -260,8 +265,8 @@ final class TraceMerger {
   private TraceEvent writeReplyArrival(RpcEvents rpcEvents) {
     TraceEvent.Send send = rpcEvents.request;
     return journal.write((id, t) ->
-          new TraceEvent.DeliverReply(
-              id, t, send.rpc(), send.to(), send.from(), rpcEvents.replyEvent));
+        new TraceEvent.DeliverReply(
+            id, t, send.rpc(), send.to(), send.from(), rpcEvents.replyEvent));
   }
 
   private TraceEvent writeTimeout(TraceEvent.Send send) {
@@ -274,7 +279,14 @@ final class TraceMerger {
     if (syncEvent != null) {
       return journal.write((id, t) ->
           new TraceEvent.Disk(
-              id, t, host.node, DiskOp.SYNCED, /* name= */ null, /* value= */ null, syncEvent, /* at= */ null));
+              id,
+              t,
+              host.node,
+              DiskOp.SYNCED,
+              /* name= */ null,
+              /* value= */ null,
+              syncEvent,
+              /* at= */ null));
     }
     int setBy = requireNonNull(host.timerCauses.remove(timer));
     return journal.write((id, t) -> new TraceEvent.Timer(id, t, host.node, setBy));

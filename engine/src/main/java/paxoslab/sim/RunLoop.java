@@ -229,7 +229,7 @@ final class RunLoop implements Conductor {
         advanceTimeTo(due.time());
         int chainLength = due.chain();
         // Items that this one causes without delay continue its chain.
- world.traffic.chain(chainLength);
+        world.traffic.chain(chainLength);
         if (chainLength > MAX_CHAIN_LENGTH) {
           fault = PeerFault.timeStandsStill(due.item().peer(), world.journal.latest());
           stopped = true;
@@ -345,7 +345,7 @@ final class RunLoop implements Conductor {
       case Agenda.TimerRings timer -> ring(timer);
       case Agenda.DiskSynced sync -> world.disks.completeSync(sync);
       case Agenda.Act act -> {
- act.action().run();
+        act.action().run();
         yield null;
       }
     };

@@ -1,7 +1,5 @@
 package paxoslab.util;
 
-import java.util.concurrent.ThreadFactory;
-
 /** Starts threads that don't keep the process alive. */
 public final class Daemons {
   private Daemons() {}
