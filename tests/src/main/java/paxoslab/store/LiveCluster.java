@@ -1,6 +1,5 @@
 package paxoslab.store;
 
-import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -12,15 +11,9 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.KvClient;
 import paxoslab.explore.LiveRun;
 import paxoslab.explore.LiveScript;
-import paxoslab.explore.LiveStep;
-import paxoslab.junit.LessonInvocation;
-import paxoslab.junit.LessonNetwork;
-import paxoslab.junit.Service;
 import paxoslab.lab.InstalledLab;
 import paxoslab.runner.LessonMethod;
 import paxoslab.scenario.Bounds;
-import paxoslab.scenario.RunAbandoned;
-import paxoslab.sim.World;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionRole;
 
@@ -242,65 +235,7 @@ public record LiveCluster(Assignment assignment, int servers) {
         /* clients= */ nodes() - servers,
         Bounds.USUAL,
         tolerated,
-        Scenario.method(),
+        LiveScenario.method(),
         lab);
-  }
-
-  /**
-   * The class of the synthetic test. The runner instantiates it, and calls {@link #run} by
-   * reflection.
-   */
-  static final class Scenario {
-    static Method method() {
-      try {
-        return Scenario.class.getDeclaredMethod("run", LessonNetwork.class);
-      } catch (NoSuchMethodException e) {
-        throw new IllegalStateException("Scenario declares run", e);
-      }
-    }
-
-    void run(LessonNetwork network) {
-      try {
-        LessonInvocation.applyLiveStep(network, world -> runScript(network, world));
-      } catch (IllegalArgumentException e) {
-        throw new SolutionException("the trace is damaged: " + e.getMessage());
-      }
-      // The user may add more steps, so a node that is still waiting has done nothing wrong. Check
-      // only the results so far, and leave without the usual checks at the end of a run.
-      LessonInvocation.interrupt(network);
-      throw new RunAbandoned();
-    }
-
-    private static void runScript(LessonNetwork network, World world) {
-      LiveScript.fromChoices(world.choices().given(), world.nodes())
-          .run(world.choices(), new TestDriver(network));
-    }
-  }
-
-  /**
-   * Applies the script's steps to the test's network. A violation throws an exception, so {@code
-   * runUntil} can always return true for "continue".
-   */
-  private record TestDriver(LessonNetwork network) implements LiveScript.Driver {
-    @Override
-    public boolean runUntil(long micros) {
-      LessonInvocation.applyLiveStep(
-          network, world -> world.run(Math.max(0, micros - world.now())));
-      return true;
-    }
-
-    @Override
-    public void take(LiveStep step) {
-      // Clients are numbered after the servers.
-      if (step.kind() == LiveStep.Kind.REQUEST
-          && network instanceof Service<?> service
-          && step.peer() >= service.servers()) {
-        service
-            .client(step.peer() - service.servers())
-            .tell(client -> ClientCalls.invoke(client, step.value()));
-      } else {
-        LessonInvocation.applyLiveStep(network, step::applyTo);
-      }
-    }
   }
 }

@@ -21,12 +21,12 @@ import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.SandboxOption;
 import paxoslab.cli.common.UserError;
+import paxoslab.cli.run.ClusterRunText.Servers;
 import paxoslab.host.Effect;
 import paxoslab.net.ClusterLauncher;
 import paxoslab.net.ControlSocket;
 import paxoslab.net.MaelstromNode;
 import paxoslab.net.RunFolder;
-import paxoslab.rules.Rules;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SourceScope;
@@ -36,7 +36,6 @@ import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
 import picocli.CommandLine.Command;
@@ -136,34 +135,47 @@ public final class RunCommand extends LabCommand {
       throw new UserError(
           "--port " + firstPort + ": choose one from 1024 to " + (PORT_COUNT - serverCount));
     }
-    Assignment asked = lab == null ? null : Assignment.of(lab, root());
-    if (asked instanceof LabAssignment) {
+    if (lab != null && Assignment.of(lab, root()) instanceof LabAssignment) {
       throw new UserError("only Paxos and its store run as real processes yet, not lab " + lab);
     }
     // Servers can be restarted, so "reference" means the variant with crash recovery (part D).
     Sources sources = Part.D.sources(solutionName, root());
     sandbox.policy(root()).requireTrusted(solutionName, /* base= */ null, "a real process");
-    boolean withStore =
-        asked == null ? !isStub(sources, STORE_SERVER_FILE, "put") : asked.hasClients();
+    Servers servers = chooseServers(sources);
+    boolean withStore = servers == Servers.STORE;
     requireImplemented(sources, withStore);
     Sources needed =
         sources.scopedTo(SourceScope.of(withStore || maelstrom, /* usesOwnBase= */ true));
     if (maelstrom) {
       return serveMaelstrom(() -> compile(needed));
     }
-    return runUntilInterrupted(compile(needed), withStore, firstPort);
+    return runUntilInterrupted(compile(needed), servers, firstPort);
   }
 
-  private int runUntilInterrupted(Solution solution, boolean withStore, int firstPort)
+  private Servers chooseServers(Sources sources) {
+    if (lab != null) {
+      return Assignment.of(lab, root()).hasClients() ? Servers.STORE : Servers.PEERS;
+    }
+    return isStub(sources, STORE_SERVER_FILE, "put")
+        ? Servers.PEERS_BECAUSE_OF_STUB
+        : Servers.STORE;
+  }
+
+  private int runUntilInterrupted(Solution solution, Servers servers, int firstPort)
       throws IOException {
     Path folder = new ClusterRunFolders(output()).prepareNext();
     CountDownLatch interrupted = new CountDownLatch(1);
     try (Interruption ctrlC = new Interruption(interrupted::countDown, MAX_SHUTDOWN_SECONDS);
         ClusterLauncher launcher =
             ClusterLauncher.start(
-                folder, solution, withStore, serverCount, firstPort, err()::println)) {
+                folder,
+                solution,
+                servers == Servers.STORE,
+                serverCount,
+                firstPort,
+                err()::println)) {
       try (ControlSocket control = ControlSocket.open(folder, launcher)) {
-        out().println(welcomeText(launcher, withStore));
+        out().println(ClusterRunText.welcome(launcher, servers));
         interrupted.await();
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
@@ -183,7 +195,11 @@ public final class RunCommand extends LabCommand {
       progress.clear();
       // Tell the user if the file holds only part of a long run.
       TraceReader.header(traceFile).omitted().notice().ifPresent(this::printNotice);
-      return printVerdict(checked, traceFile);
+      FindingsText verdict = new FindingsText(checked, checked.findings(), /* truncated= */ false);
+      print(
+          ClusterRunText.verdict(
+              verdict, checked, traceFile, palette(), rerunCommands(solutionName)));
+      return verdict.status();
     }
   }
 
@@ -240,80 +256,6 @@ public final class RunCommand extends LabCommand {
                 + " to begin");
       }
     });
-  }
-
-  private String welcomeText(ClusterLauncher launcher, boolean withStore) {
-    StringBuilder text = new StringBuilder();
-    List<String> names = launcher.names();
-    for (int node = 0; node < names.size(); node++) {
-      text.append("%s is up at localhost:%d\n".formatted(names.get(node), launcher.httpPort(node)));
-    }
-    text.append(
-        withStore
-            ? """
-
-            In a second terminal:
-
-              curl -X PUT -d hello %1$s/greeting
-              curl %2$s/greeting
-              curl -X POST -d ", world" %1$s/greeting
-              ./lab run kill %3$s
-
-            POST appends. ./lab run --help shows more, and section 14 of the handout has three experiments.
-            """
-            : """
-
-            In a second terminal:
-
-              curl -X POST -d hello %1$s/paxos/0
-              curl %2$s/paxos/0
-              ./lab run kill %3$s
-
-            POST starts instance 0, GET shows its status. ./lab run --help shows more.
-            """);
-    if (!withStore && lab == null) {
-      text.append("These are Paxos peers only, because KvServer is still the stub.\n");
-    }
-    return text.append("Ctrl-C ends the run, and checks it.")
-        .toString()
-        .formatted(
-            "localhost:" + launcher.httpPort(0),
-            "localhost:" + launcher.httpPort(names.size() - 1),
-            names.get(names.size() - 1));
-  }
-
-  private int printVerdict(Trace trace, Path traceFile) {
-    FindingsText verdict = new FindingsText(trace, trace.findings(), /* truncated= */ false);
-    Optional<TraceEvent> restartWithoutState =
-        trace.events().stream()
-            .filter(event -> event instanceof TraceEvent.Restart restart && !restart.memory())
-            .findFirst();
-    // Lost state violates several rules; the broken promise is the most instructive.
-    Optional<Finding> preferred =
-        restartWithoutState.isPresent() ? firstBrokenPromise(trace) : Optional.empty();
-    int eventToShow = preferred.or(trace::failure).map(Finding::at).orElse(TraceEvent.NONE);
-
-    String text = "\n" + verdict.text(palette());
-    if (verdict.status() == ExitStatus.FAILED && restartWithoutState.isPresent()) {
-      text += lostStateNote(trace, restartWithoutState.get());
-    }
-    print(text + "\n  %s\n".formatted(rerunCommands(solutionName).watch(traceFile, eventToShow)));
-    return verdict.status();
-  }
-
-  private static Optional<Finding> firstBrokenPromise(Trace trace) {
-    return trace.findings().stream()
-        .filter(finding -> finding.rule().equals(Rules.PROMISE_HONEST.id()))
-        .findFirst();
-  }
-
-  private static String lostStateNote(Trace trace, TraceEvent restart) {
-    return """
-
-    %s restarted without its state (event %d), and could not keep what it had
-    promised. Paxos assumes that no server does that (handout, section 14).
-    """
-        .formatted(trace.header().nodes().get(restart.peer()).name(), restart.id());
   }
 
   // The following subcommands inject faults into a run that is active in another terminal.

@@ -371,21 +371,28 @@ final class TestRound {
     @Override
     public void decided(LessonResult result) {
       String id = result.lesson().id();
-      boolean hasRun = !labs.labOf(result.lesson()).usesForbiddenCode();
-      if (request.isWatched() && finishedTests == 0 && hasRun) {
+      if (isFirstWatchedVerdict(result)) {
         Palette palette = surroundings.palette();
         show(result.passed() ? palette.good(id + " passes.") : palette.bad(id + " fails."));
         show("\n\n");
-      } else if (!hasCurrentFailure
-          && (isCurrent(result) || request.failFast())
-          && !request.isJson()
-          && !options.debugged()) {
+      } else if (mayAnnounceFailureOf(result)) {
         result
             .firstFailure()
             .flatMap(SeedRun::failure)
             .filter(FailureShortener::isShrinkable)
             .ifPresent(violation -> show(Progress.verdict(id, violation)));
       }
+    }
+
+    private boolean isFirstWatchedVerdict(LessonResult result) {
+      boolean hasRun = !labs.labOf(result.lesson()).usesForbiddenCode();
+      return request.isWatched() && finishedTests == 0 && hasRun;
+    }
+
+    /** True if a failure would be the first that the student should work on. */
+    private boolean mayAnnounceFailureOf(LessonResult result) {
+      boolean isFirstToFix = !hasCurrentFailure && (isCurrent(result) || request.failFast());
+      return isFirstToFix && !request.isJson() && !options.debugged();
     }
 
     @Override
@@ -402,13 +409,14 @@ final class TestRound {
       anyTestFailed |= !result.passed();
       hasCurrentFailure |= !result.passed() && isCurrent(result);
       finishedTests++;
-      if (firstFailureText.isPresent()
-          && finishedTests < testsToRun.size()
-          && !stops()
-          && !failureBudget.isSpent()) {
+      if (firstFailureText.isPresent() && willRunMoreTests()) {
         showEarly(firstFailureText.get());
       }
       rootCommand.resultListener().ended(result, labs.labOf(result.lesson()).solution, report);
+    }
+
+    private boolean willRunMoreTests() {
+      return finishedTests < testsToRun.size() && !stops() && !failureBudget.isSpent();
     }
 
     /** False for a test that the student can't pass yet, if others were selected too. */

@@ -200,8 +200,7 @@ class VarsCommandTest {
     Trace trace = TraceReader.read(root.resolve(TRACE)).trace();
     TraceEvent max =
         trace.events().stream()
-            .filter(event ->
-                event instanceof TraceEvent.MaxIs answer && answer.number() == 1)
+            .filter(event -> event instanceof TraceEvent.MaxIs answer && answer.number() == 1)
             .reduce((earlier, later) -> later)
             .orElseThrow();
 
