@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.check.store.StoreOperationIndex;
+import paxoslab.check.store.StoreOperations;
 import paxoslab.history.ClientLog;
 import paxoslab.history.ClientOperation;
 import paxoslab.trace.Finding;
@@ -81,13 +82,14 @@ final class OperationHistory {
             .sorted(
                 Comparator.comparing(this::isRepeatedWrite)
                     .thenComparing(this::showsViolation)
-                    .thenComparing(operation -> store != null && !StoreChecks.isRead(operation)))
+                    .thenComparing(
+                        operation -> store != null && !StoreOperations.isRead(operation)))
             .toList();
   }
 
   private boolean isRepeatedWrite(ClientOperation operation) {
     return store != null
-        && !StoreChecks.isRead(operation)
+        && !StoreOperations.isRead(operation)
         && store.decisionsOf(operation).size() > 1;
   }
 
@@ -281,7 +283,7 @@ final class OperationHistory {
               "chosen in instance"
                   + (decisions.size() == 1 ? " " : "s ")
                   + Phrases.joinWithAnd(instances)
-                  + (store == null || StoreChecks.isRead(operation)
+                  + (store == null || StoreOperations.isRead(operation)
                       ? ""
                       : " as " + Brief.withoutFieldNames(decisions.get(0).value()))));
     } else if (store != null && store.progressOf(operation).isNeverChosen()) {

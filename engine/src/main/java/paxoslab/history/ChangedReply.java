@@ -38,9 +38,9 @@ record ChangedReply(
    * @param wrongOperation the operation whose result made the check fail; it may be the suspect
    */
   static Optional<ChangedReply> find(
-      ClientResultChecks checks, ClientOperation suspect, ClientOperation wrongOperation) {
+      WrongResultDiagnosis diagnosis, ClientOperation suspect, ClientOperation wrongOperation) {
     Reply first = firstAcknowledgement(suspect).orElse(null);
-    Reply last = ClientResultChecks.lastReply(suspect);
+    Reply last = suspect.lastUsedReply();
     Value lastResult = suspect.result().value();
     if (first == null || last == null || lastResult == null || first.from() != last.from()) {
       return Optional.empty();
@@ -58,7 +58,7 @@ record ChangedReply(
     Value firstResult = fieldValue(first, resultField);
     if (firstResult == null
         || firstResult.equals(lastResult)
-        || !checks.isLinearizableWithResult(wrongOperation, suspect, firstResult)) {
+        || !diagnosis.isLinearizableWithResult(wrongOperation, suspect, firstResult)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -66,8 +66,9 @@ record ChangedReply(
   }
 
   /** Rewrites a violation to show both replies, and to point at the line that sent the last one. */
-  Finding blameServer(Finding violation, ClientResultChecks checks) {
-    Optional<ClientOperation> intervening = findInterveningOperation(checks.operations());
+  Finding blameServer(Finding violation, WrongResultDiagnosis diagnosis) {
+    Optional<ClientOperation> intervening =
+        findInterveningOperation(diagnosis.history.operations());
     List<Integer> replyEvents = new ArrayList<>(List.of(firstReply.id(), lastReply.id()));
     intervening
         .flatMap(ChangedReply::firstAcknowledgement)
@@ -79,10 +80,11 @@ record ChangedReply(
 
     String remark =
         intervening
-            .map(other -> ", which it had also answered to %s".formatted(checks.describe(other)))
+            .map(other ->
+                ", which it had also answered to %s".formatted(diagnosis.history.describe(other)))
             .orElse(
                 "; %s would be consistent with the other results".formatted(Brief.of(firstResult)));
-    return withText(violation, checks, remark)
+    return withText(violation, diagnosis, remark)
         .at(operation.result().id(), lastReply.from())
         .because(Cause.REPEATED_READ.id())
         .shownBy(evidence.stream().sorted().toList(), lastReply.at())
@@ -90,9 +92,9 @@ record ChangedReply(
   }
 
   /** Sets the violation's sentence, and the captions that a diagram shows at the two replies. */
-  private Finding withText(Finding violation, ClientResultChecks checks, String remark) {
-    String server = checks.nodeName(lastReply.from());
-    String call = checks.describe(operation);
+  private Finding withText(Finding violation, WrongResultDiagnosis diagnosis, String remark) {
+    String server = diagnosis.history.nodeName(lastReply.from());
+    String call = diagnosis.history.describe(operation);
     String first = Brief.beside(firstResult, lastResult);
     String last = Brief.beside(lastResult, firstResult);
     return violation.saying(

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.RunIndex;
@@ -156,5 +158,24 @@ public final class ClientOperation {
   /** True if its result came no later than an event of the run. */
   public boolean isCompleteBy(int event) {
     return result != null && result.id() <= event;
+  }
+
+  /** The last of the {@link #usedReplies}, or null. */
+  @Nullable Reply lastUsedReply() {
+    return usedReplies().reduce((earlier, later) -> later).orElse(null);
+  }
+
+  /**
+   * The replies that the client received. If some requests have an {@code opId}, only replies to
+   * those count.
+   */
+  Stream<Reply> usedReplies() {
+    Set<Integer> rpcsWithId =
+        sends.stream()
+            .filter(send -> idFields(send, "opId").findAny().isPresent())
+            .map(Send::rpc)
+            .collect(Collectors.toSet());
+    return receivedReplies().stream()
+        .filter(reply -> rpcsWithId.isEmpty() || rpcsWithId.contains(reply.rpc()));
   }
 }

@@ -35,7 +35,7 @@ import paxoslab.wire.Value;
  * @param wrongOperation the operation whose wrong result reveals the repetition
  */
 record RepeatedExecutionReport(
-    ClientResultChecks checks, RuleEntry onceRule, ClientOperation wrongOperation) {
+    WrongResultDiagnosis diagnosis, RuleEntry onceRule, ClientOperation wrongOperation) {
   /**
    * If the retries took at least this long, the text says so, because a server may have forgotten
    * the operation.
@@ -51,7 +51,7 @@ record RepeatedExecutionReport(
   /** The violation for an operation whose repetition would explain the wrong result. */
   Finding suspect(ClientOperation repeated) {
     Optional<String> alternative =
-        checks.isStaleRead(wrongOperation)
+        diagnosis.isStaleRead(wrongOperation)
             ? Optional.of("a stale read")
             : findLostWrite()
                 .map(lost -> "losing c%d's %s".formatted(lost.client(), OperationText.brief(lost)));
@@ -59,7 +59,8 @@ record RepeatedExecutionReport(
         repeated,
         "Executing %s more than once would give that result%s"
             .formatted(
-                checks.describe(repeated), alternative.map(", and so would "::concat).orElse("")));
+                diagnosis.history.describe(repeated),
+                alternative.map(", and so would "::concat).orElse("")));
   }
 
   /**
@@ -74,9 +75,9 @@ record RepeatedExecutionReport(
     ChangedId changedId = findChangedId(sends);
     String retryText =
         describeSends(repeated, changedId)
-            + checks.describeHandlingAndAddEvidence(repeated, evidence);
+            + diagnosis.describeHandlingAndAddEvidence(repeated, evidence);
     String text =
-        "%s. %s. %s.".formatted(checks.describeResult(wrongOperation), repetition, retryText);
+        "%s. %s. %s.".formatted(diagnosis.describeResult(wrongOperation), repetition, retryText);
     return changedId == null
         ? blameServers(repeated, text, retryText, evidence)
         : blameClient(repeated, text, retryText, evidence);
@@ -96,15 +97,15 @@ record RepeatedExecutionReport(
   /** Points at the source line of the second execution, or else at that of the server's reply. */
   private Finding blameServers(
       ClientOperation repeated, String text, String retryText, List<TraceEvent> evidence) {
-    TraceEvent secondExecution = checks.findSecondExecution(repeated, wrongOperation);
+    TraceEvent secondExecution = diagnosis.findSecondExecution(repeated, wrongOperation);
     if (secondExecution != null) {
       evidence.add(secondExecution);
     }
     Finding finding =
-        checks
+        diagnosis
             .createViolation(onceRule, wrongOperation, /* blamedRequest= */ null, text, evidence)
             .saying(text, List.of(new Step(repeated.call().id(), retryText), resultStep()))
-            .headed(checks.describeResult(wrongOperation));
+            .headed(diagnosis.describeResult(wrongOperation));
     if (secondExecution != null) {
       finding = finding.shownBy(finding.evidence(), secondExecution.at());
     }
@@ -117,8 +118,8 @@ record RepeatedExecutionReport(
     List<Send> sends = sendsBeforeWrongResult(repeated);
     Send lastRetry = sends.get(sends.size() - 1);
     String headline =
-        checks.nodeName(repeated.call().peer()) + " retried an operation with a new id";
-    return checks
+        diagnosis.history.nodeName(repeated.call().peer()) + " retried an operation with a new id";
+    return diagnosis
         .createViolation(onceRule, wrongOperation, lastRetry, text, evidence)
         .saying(text, List.of(new Step(lastRetry.id(), retryText), resultStep()))
         .headed(headline)
@@ -127,19 +128,21 @@ record RepeatedExecutionReport(
   }
 
   private Optional<Operation> findLostWrite() {
-    History history = new History(checks.model, checks.historyUpTo(wrongOperation));
-    return LostWrite.find(checks.historyEntry(wrongOperation), history, checks::isLinearizable);
+    History history = new History(diagnosis.history.model, diagnosis.history.upTo(wrongOperation));
+    return LostWrite.find(
+        diagnosis.history.entry(wrongOperation), history, diagnosis::isLinearizable);
   }
 
   /** The caption that a diagram shows at the wrong result. */
   private Step resultStep() {
-    return new Step(wrongOperation.result().id(), checks.describeResult(wrongOperation));
+    return new Step(wrongOperation.result().id(), diagnosis.describeResult(wrongOperation));
   }
 
   private List<Integer> highlightedEvents(
       ClientOperation repeated, List<TraceEvent> evidence, TraceEvent... additional) {
     return Stream.concat(
-            checks.eventsToMark(repeated, evidence, wrongOperation).stream(), Stream.of(additional))
+            diagnosis.eventsToMark(repeated, evidence, wrongOperation).stream(),
+            Stream.of(additional))
         .map(TraceEvent::id)
         .distinct()
         .sorted()
@@ -159,7 +162,9 @@ record RepeatedExecutionReport(
     String text =
         "%s sent %s %s"
             .formatted(
-                checks.nodeName(repeated.call().peer()), checks.describeCall(repeated), howOften);
+                diagnosis.history.nodeName(repeated.call().peer()),
+                diagnosis.history.describeCall(repeated),
+                howOften);
     long micros = sends.isEmpty() ? 0 : sends.get(sends.size() - 1).t() - sends.get(0).t();
     long seconds = micros / 1_000_000;
     if (seconds >= MIN_MENTIONED_RETRY_SECONDS) {
@@ -188,7 +193,7 @@ record RepeatedExecutionReport(
     }
     Value result = earlier.result().value();
     String clause =
-        checks.describe(earlier)
+        diagnosis.history.describe(earlier)
             + (result == null ? " had completed" : " had returned " + Brief.of(result));
     List<Integer> evidence =
         violation.evidenceWith(

@@ -16,13 +16,13 @@ import java.util.Set;
  *
  * @param wrongOperation the operation that returned the wrong result
  */
-record RepeatedExecutionSearch(ClientResultChecks checks, ClientOperation wrongOperation) {
+record RepeatedExecutionSearch(WrongResultDiagnosis diagnosis, ClientOperation wrongOperation) {
   /** The most additional executions of one operation that are considered. */
   private static final int MAX_REPEATS = 20;
 
   /** Returns an operation whose repetition explains the result, alone or with other repetitions. */
   Optional<ClientOperation> findRepeatedOperation() {
-    Map<ClientOperation, Integer> repeatCounts = checks.repeatCandidates(wrongOperation);
+    Map<ClientOperation, Integer> repeatCounts = diagnosis.repeatCandidates(wrongOperation);
     for (Map.Entry<ClientOperation, Integer> candidate : repeatCounts.entrySet()) {
       if (isLinearizableWith(Map.ofEntries(candidate))) {
         return Optional.of(candidate.getKey());
@@ -32,7 +32,7 @@ record RepeatedExecutionSearch(ClientResultChecks checks, ClientOperation wrongO
       return Optional.empty();
     }
     Set<ClientOperation> necessary = necessaryRepeats(repeatCounts);
-    if (checks.isDiagnosisBudgetSpent()) {
+    if (diagnosis.isDiagnosisBudgetSpent()) {
       return Optional.empty(); // Some operations may remain only because they couldn't be tested.
     }
     return Optional.of(necessary.iterator().next());
@@ -52,15 +52,15 @@ record RepeatedExecutionSearch(ClientResultChecks checks, ClientOperation wrongO
 
   /** True if all results are correct when each operation may be repeated up to its count. */
   private boolean isLinearizableWith(Map<ClientOperation, Integer> repeatCounts) {
-    List<Operation> history = new ArrayList<>(checks.historyUpTo(wrongOperation));
+    List<Operation> history = new ArrayList<>(diagnosis.history.upTo(wrongOperation));
     // Each copy is a pending operation of a new client, so it may take effect late or never.
-    int unusedClient = checks.header.nodes().size();
+    int unusedClient = diagnosis.history.header.nodes().size();
     for (Map.Entry<ClientOperation, Integer> repeat : repeatCounts.entrySet()) {
-      Operation original = checks.historyEntry(repeat.getKey(), wrongOperation.result().id());
+      Operation original = diagnosis.history.entry(repeat.getKey(), wrongOperation.result().id());
       for (int i = 0; i < Math.min(repeat.getValue(), MAX_REPEATS); i++) {
         history.add(original.asRepeatBy(unusedClient++));
       }
     }
-    return checks.isLinearizable(history);
+    return diagnosis.isLinearizable(history);
   }
 }

@@ -1,29 +1,23 @@
 package paxoslab.history;
 
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import paxoslab.history.ClientHistory.Linearizable;
+import paxoslab.history.ClientHistory.Undecided;
+import paxoslab.history.ClientHistory.WrongResult;
 import paxoslab.history.HistoryVerdict.Outcome;
 import paxoslab.history.Model.State;
-import paxoslab.rules.Cause;
 import paxoslab.rules.LabRules;
-import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Kill;
-import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Value;
 
 /**
@@ -33,28 +27,17 @@ import paxoslab.wire.Value;
  * <p>Most histories are linearizable in the order in which their operations complete. So this class
  * applies each completed operation to the model's state, and searches for another order only if
  * that fails.
- *
- * <p>The overridden methods help the superclass to explain a wrong result. They use only the
- * requests and replies between clients and servers, because a lab may use any protocol among its
- * servers.
  */
-public final class ServiceChecks extends ClientResultChecks {
+public final class ServiceChecks {
   /** Lower than the default, because each result may need its own search. */
   private static final SearchLimits LIMITS = new SearchLimits(SearchLimits.MAX_CONCURRENT, 100_000);
 
-  /** The number of servers, which is also the node index of the first client. */
-  private final int servers;
-
+  private final ClientHistory history;
   private final Consumer<Finding> sink;
   private final List<Kill> crashes = new ArrayList<>();
 
-  /** Caches {@link #missedBy}, which takes several searches. */
-  private final Map<ClientOperation, Optional<MissedOperation>> missedOperations = new HashMap<>();
-
   /** True once a search has failed or given up, after which nothing more is checked. */
   private boolean reported;
-
-  private @Nullable ClientOperation lastCompleted;
 
   /** The state after a valid order of exactly the completed operations; null if none is known. */
   private @Nullable State state;
@@ -68,8 +51,14 @@ public final class ServiceChecks extends ClientResultChecks {
    */
   public ServiceChecks(
       Header header, RunIndex run, Model model, Consumer<Finding> sink, LongConsumer meter) {
-    super(header, run, model, LabRules.ONCE, LabRules.LINEARIZABLE, LIMITS.withMeter(meter));
-    this.servers = header.peers();
+    int servers = header.peers();
+    this.history =
+        new ClientHistory(
+            header,
+            run,
+            model,
+            (operation, event) -> historyEntry(servers, operation, event),
+            LIMITS.withMeter(meter));
     this.sink = sink;
     this.state = model.initial();
   }
@@ -79,12 +68,12 @@ public final class ServiceChecks extends ClientResultChecks {
     if (event instanceof Kill crash) {
       crashes.add(crash);
     }
-    ClientOperation completed = add(event);
+    ClientOperation completed = history.add(event);
     if (completed == null || reported) {
       return;
     }
-    lastCompleted = completed;
-    state = state == null ? null : state.after(historyEntry(completed));
+
+    state = state == null ? null : state.after(history.entry(completed));
     if (state != null) {
       return;
     }
@@ -96,25 +85,40 @@ public final class ServiceChecks extends ClientResultChecks {
   }
 
   /**
-   * Runs the full check, which also explains the result, after {@link #searchAndUpdateState} found
-   * no order.
+   * Runs the full check, which also finds a proof, after {@link #searchAndUpdateState} found no
+   * order.
    */
   private Optional<Finding> diagnose(ClientOperation completed, Outcome searchOutcome) {
-    Optional<Finding> verdict = checkResults();
-    boolean decided = verdict.isPresent() && !verdict.get().rule().equals(LabRules.UNDECIDED.id());
-    if (!decided && searchOutcome == Outcome.NOT_LINEARIZABLE) {
-      // The full check reached its limits, but the result is already known to be wrong.
-      return explainAsRepetition(completed).or(() -> verdict);
-    }
-    return verdict;
+    ServiceResultDiagnosis diagnosis = new ServiceResultDiagnosis(history, crashes);
+    // The full check may reach its limits although the result is already known to be wrong.
+    Supplier<Optional<Finding>> repetition =
+        () ->
+            searchOutcome == Outcome.NOT_LINEARIZABLE
+                ? diagnosis.explainAsRepetition(completed)
+                : Optional.empty();
+    return switch (history.check()) {
+      case WrongResult wrong -> Optional.of(diagnosis.explain(wrong));
+      case Undecided(_, String reason) ->
+          repetition.get().or(() -> Optional.of(undecided(completed, reason)));
+      case Linearizable _ -> repetition.get();
+    };
+  }
+
+  private Finding undecided(ClientOperation completed, String reason) {
+    String text =
+        "whether the results so far are linearizable is unknown: %s; give the test fewer clients, or fewer operations at a time"
+            .formatted(reason);
+    return history.createViolation(
+        LabRules.UNDECIDED, completed, /* blamedRequest= */ null, text, List.of());
   }
 
   /** Searches for a valid order of all operations so far, and updates {@link #state} from it. */
   private Outcome searchAndUpdateState() {
-    List<Operation> all = operations().stream().map(this::historyEntry).toList();
+    List<Operation> all = history.operations().stream().map(history::entry).toList();
     LinearizationSearch search =
         new LinearizationSearch(
-            LinearizationProblem.whole(model, Call.all(new History(model, all))), limits);
+            LinearizationProblem.whole(history.model, Call.all(new History(history.model, all))),
+            history.limits);
     Outcome outcome = search.run();
     boolean orderHasPendingOperation =
         search.order.stream().anyMatch(call -> call.operation().isPending());
@@ -122,8 +126,8 @@ public final class ServiceChecks extends ClientResultChecks {
     return outcome;
   }
 
-  @Override
-  protected Operation historyEntry(ClientOperation operation, int event) {
+  /** Clients are numbered from 0, and come after the servers among the nodes. */
+  private static Operation historyEntry(int servers, ClientOperation operation, int event) {
     boolean pending = !operation.isCompleteBy(event);
     Value result = pending ? null : operation.result().value();
     int clientNumber = operation.call().peer() - servers;
@@ -136,225 +140,5 @@ public final class ServiceChecks extends ClientResultChecks {
             operation.call().t(),
             pending ? Operation.PENDING : operation.result().t())
         .withEventPositions(operation.call(), pending ? null : operation.result());
-  }
-
-  /**
-   * An operation may have taken effect once for each arrival of its request. Operations with a
-   * duplicate that arrived after the client's next operation are listed first, because a server is
-   * most likely to have forgotten those.
-   */
-  @Override
-  protected Map<ClientOperation, Integer> repeatCandidates(ClientOperation wrongOperation) {
-    // A duplicate that arrived after a server first sent the wrong result can't have caused it.
-    int cutoffEvent = firstEventWithResult(wrongOperation);
-    Map<ClientOperation, Integer> repeatCounts = new LinkedHashMap<>();
-    operations().stream()
-        .filter(candidate -> candidate.arrivalsBefore(cutoffEvent) > 1)
-        .filter(candidate -> !wasAlwaysRejected(candidate))
-        .filter(candidate -> isPlausibleRepeat(candidate, wrongOperation, cutoffEvent))
-        .sorted(Comparator.comparing(candidate -> overtakingOperation(candidate).isEmpty()))
-        .forEach(
-            candidate -> repeatCounts.put(candidate, candidate.arrivalsBefore(cutoffEvent) - 1));
-    return repeatCounts;
-  }
-
-  private static boolean wasAlwaysRejected(ClientOperation operation) {
-    List<Reply> replies = operation.repliesToRetries();
-    return !replies.isEmpty() && replies.stream().allMatch(ClientOperation::isRejection);
-  }
-
-  /**
-   * Decides whether a repetition of the candidate is at least as likely as the simpler explanation,
-   * that the wrong result missed an earlier operation (a stale read or a lost write).
-   */
-  private boolean isPlausibleRepeat(
-      ClientOperation candidate, ClientOperation wrongOperation, int cutoffEvent) {
-    Optional<MissedOperation> missed = missedBy(wrongOperation);
-    if (missed.isEmpty()) {
-      return true;
-    }
-    long missedCallEvent = missed.get().operation().begin();
-    if (candidate.call().id() == missedCallEvent) {
-      // A second execution would have had to undo the first, so a lost write is more likely.
-      return false;
-    }
-    // To hide the missed operation, a duplicate must have been accepted after that operation began.
-    List<Deliver> accepted =
-        candidate.arrivals().stream()
-            .filter(
-                arrival -> arrival.id() < cutoffEvent && !candidate.wasRejectedImmediately(arrival))
-            .toList();
-    return accepted.size() > 1 && accepted.get(accepted.size() - 1).id() > missedCallEvent;
-  }
-
-  /** The earlier operation whose effect the wrong result lacks, if there is one. */
-  private Optional<MissedOperation> missedBy(ClientOperation wrongOperation) {
-    return missedOperations.computeIfAbsent(
-        wrongOperation,
-        wrong ->
-            MissedOperation.find(
-                historyEntry(wrong), new History(model, historyUpTo(wrong)), this::isLinearizable));
-  }
-
-  @Override
-  boolean isStaleRead(ClientOperation wrongOperation) {
-    return missedBy(wrongOperation)
-        .filter(missed -> missed.anomaly() == Anomaly.STALE_READ)
-        .isPresent();
-  }
-
-  /** The id of the first reply that equals the one that the client used, or else of the result. */
-  private static int firstEventWithResult(ClientOperation operation) {
-    Reply used = lastReply(operation);
-    return operation.replies().stream()
-        .filter(reply -> used != null && reply.msg().equals(used.msg()))
-        .findFirst()
-        .map(Reply::id)
-        .orElse(operation.result().id());
-  }
-
-  /**
-   * Says that two replica groups acknowledged the operation, or that a duplicate arrived late, and
-   * adds the events that show it to {@code evidence}. Returns "" if neither happened.
-   */
-  @Override
-  protected String describeHandlingAndAddEvidence(
-      ClientOperation repeated, List<TraceEvent> evidence) {
-    evidence.addAll(executionEvidence(repeated));
-    List<Reply> groupReplies = firstReplyPerGroup(repeated);
-    if (groupReplies.size() >= 2) {
-      return "; %s acknowledged it, and so did %s, in another group"
-          .formatted(nodeName(groupReplies.get(0).from()), nodeName(groupReplies.get(1).from()));
-    }
-    ClientOperation overtaking = overtakingOperation(repeated).orElse(null);
-    if (overtaking == null) {
-      return "";
-    }
-    evidence.addAll(List.of(overtaking.call(), lastArrival(repeated)));
-    return "; the last copy arrived after %s had moved on to %s"
-        .formatted(nodeName(overtaking.call().peer()), describeCall(overtaking));
-  }
-
-  /** The servers' replies to an operation, and the events that show why the client retried. */
-  private static List<TraceEvent> executionEvidence(ClientOperation repeated) {
-    List<Reply> replies = repeated.repliesToRetries();
-    List<TraceEvent> evidence = new ArrayList<>(replies);
-    replies.stream().findFirst().flatMap(repeated::findDrop).ifPresent(evidence::add);
-    // If the first arrival has no reply, the server may have executed the request and then crashed.
-    repeated.arrivals().stream()
-        .findFirst()
-        .filter(first -> replies.stream().noneMatch(reply -> reply.cause() == first.id()))
-        .ifPresent(evidence::add);
-    return evidence;
-  }
-
-  /** The last of the client's later operations that overtook this operation's last duplicate. */
-  private Optional<ClientOperation> overtakingOperation(ClientOperation repeated) {
-    return operations().stream()
-        .filter(other -> other.call().peer() == repeated.call().peer())
-        .filter(other -> other.call().id() > repeated.call().id())
-        .filter(
-            other -> other.arrivals().stream().anyMatch(arrival -> overtakes(arrival, repeated)))
-        .reduce((earlier, later) -> later);
-  }
-
-  private static boolean overtakes(Deliver arrival, ClientOperation repeated) {
-    Deliver duplicate = lastArrival(repeated);
-    return arrival.peer() == duplicate.peer() && arrival.id() < duplicate.id();
-  }
-
-  private static Deliver lastArrival(ClientOperation repeated) {
-    return repeated.arrivals().get(repeated.arrivals().size() - 1);
-  }
-
-  /** The first reply of each replica group that executed the operation. */
-  private List<Reply> firstReplyPerGroup(ClientOperation repeated) {
-    Map<Header.Group, Reply> first = new LinkedHashMap<>();
-    for (Reply reply : repeated.repliesToRetries()) {
-      if (!ClientOperation.isRejection(reply)) {
-        header.groups().stream()
-            .filter(group -> group.nodes().contains(reply.from()))
-            .forEach(group -> first.putIfAbsent(group, reply));
-      }
-    }
-    return List.copyOf(first.values());
-  }
-
-  @Override
-  protected List<TraceEvent> eventsToMark(
-      ClientOperation repeated, List<TraceEvent> evidence, ClientOperation wrongOperation) {
-    List<Reply> groupReplies = firstReplyPerGroup(repeated);
-    return groupReplies.size() < 2
-        ? super.eventsToMark(repeated, evidence, wrongOperation)
-        : List.copyOf(groupReplies.subList(0, 2));
-  }
-
-  /**
-   * Looks for the cause in the wrong operation and in the other operations of the evidence. It
-   * first looks for a client that returned without an acknowledgement, and then for a server that
-   * replied differently to a duplicate request. If it finds neither, it only describes the anomaly.
-   */
-  @Override
-  protected Finding addCause(Finding finding, ClientOperation wrongOperation) {
-    List<ClientOperation> suspects =
-        operations().stream()
-            .filter(suspect ->
-                suspect == wrongOperation || finding.evidence().contains(suspect.call().id()))
-            .filter(suspect -> suspect.isCompleteBy(wrongOperation.result().id()))
-            .toList();
-    for (ClientOperation suspect : suspects) {
-      if (!wasAcknowledged(suspect)) {
-        return blameClient(finding, suspect);
-      }
-    }
-    for (ClientOperation suspect : suspects) {
-      Optional<ChangedReply> changedReply = ChangedReply.find(this, suspect, wrongOperation);
-      if (changedReply.isPresent()) {
-        return changedReply.get().blameServer(finding, this);
-      }
-    }
-    return new WrongResultText(this, wrongOperation)
-        .describe(finding, missedBy(wrongOperation), crashes);
-  }
-
-  private static boolean wasAcknowledged(ClientOperation operation) {
-    return replies(operation).anyMatch(reply -> !ClientOperation.isRejection(reply));
-  }
-
-  /** Rewrites a violation to blame the client that completed an unacknowledged operation. */
-  private Finding blameClient(Finding finding, ClientOperation operation) {
-    Reply rejection = lastReply(operation);
-    Send lastRequest =
-        operation.sends().isEmpty() ? null : operation.sends().get(operation.sends().size() - 1);
-    String reason;
-    if (rejection != null) {
-      reason = nodeName(rejection.from()) + " rejected it";
-    } else if (lastRequest == null) {
-      reason = "no request was sent for it";
-    } else {
-      reason = "no reply to its request had arrived";
-    }
-
-    int eventId = finding.at();
-    int blamedClient = operation.call().peer();
-    String sourceLine = lastRequest == null ? null : lastRequest.at();
-    return finding
-        .followedBy("%s completed although %s".formatted(describe(operation), reason))
-        .at(eventId, blamedClient)
-        .shownBy(finding.evidence(), sourceLine)
-        .because(Cause.MADE_UP.id());
-  }
-
-  @Override
-  protected Finding undecidedFinding(KeyVerdict.Unknown unknown) {
-    String text =
-        "whether the results so far are linearizable is unknown: %s; give the test fewer clients, or fewer operations at a time"
-            .formatted(unknown.reason());
-    return createViolation(
-        LabRules.UNDECIDED,
-        Objects.requireNonNull(lastCompleted),
-        /* blamedRequest= */ null,
-        text,
-        List.of());
   }
 }

@@ -16,7 +16,7 @@ import paxoslab.wire.Value;
  * the anomaly (a stale read or a lost write), the correct result and a related crash, as far as
  * these are known.
  */
-record WrongResultText(ClientResultChecks checks, ClientOperation wrongOperation) {
+record WrongResultText(WrongResultDiagnosis diagnosis, ClientOperation wrongOperation) {
   /**
    * Returns the violation with that text and a headline.
    *
@@ -33,7 +33,7 @@ record WrongResultText(ClientResultChecks checks, ClientOperation wrongOperation
 
   private Finding withAnomaly(Finding finding, MissedOperation missed) {
     ClientOperation earlier =
-        checks.operations().stream()
+        diagnosis.history.operations().stream()
             .filter(operation -> operation.call().id() == missed.operation().begin())
             .findFirst()
             .orElseThrow();
@@ -42,13 +42,13 @@ record WrongResultText(ClientResultChecks checks, ClientOperation wrongOperation
     List<String> expected = finding.facts().expected();
     String returned = " returned " + OperationText.value(wrongOperation.result().value());
     String headline =
-        anomaly.prependTitle(checks.describe(wrongOperation) + returned)
+        anomaly.prependTitle(diagnosis.history.describe(wrongOperation) + returned)
             + (expected.isEmpty() ? "" : " instead of " + String.join(" or ", expected));
     String text =
         "%s, although %s had %s before it began."
             .formatted(
                 headline,
-                checks.describe(earlier),
+                diagnosis.history.describe(earlier),
                 result == null ? "completed" : "returned " + OperationText.value(result));
     List<Integer> evidence =
         finding.evidenceWith(Stream.of(earlier.call().id(), earlier.result().id()));
@@ -58,7 +58,7 @@ record WrongResultText(ClientResultChecks checks, ClientOperation wrongOperation
         .headed(
             headline,
             anomaly.prependTitle(
-                checks.nodeName(wrongOperation.call().peer())
+                diagnosis.history.nodeName(wrongOperation.call().peer())
                     + "'s "
                     + wrongOperation.call().op()
                     + returned))
@@ -70,7 +70,7 @@ record WrongResultText(ClientResultChecks checks, ClientOperation wrongOperation
   private Finding withExpectedResult(Finding finding) {
     List<String> expected = finding.facts().expected();
     String returned =
-        checks.describe(wrongOperation)
+        diagnosis.history.describe(wrongOperation)
             + " returned "
             + OperationText.value(wrongOperation.result().value());
     return expected.size() == 1
@@ -90,7 +90,7 @@ record WrongResultText(ClientResultChecks checks, ClientOperation wrongOperation
       return finding;
     }
     List<String> names =
-        crashes.stream().map(crash -> checks.nodeName(crash.peer())).distinct().toList();
+        crashes.stream().map(crash -> diagnosis.history.nodeName(crash.peer())).distinct().toList();
     String time = VirtualTime.formatExact(OperationText.roundToMillis(crashes.get(0).t()));
     return finding
         .saying(

@@ -4,9 +4,9 @@
  *
  * <p>A {@link paxoslab.history.History} holds operations, each with the times of its call and its
  * result. {@link paxoslab.history.Linearizability} looks for an order that explains all results,
- * and shows why if there is none. {@link paxoslab.history.ClientResultChecks} does so for a run,
- * and finds repeats that would explain a result. The file format is {@code
- * docs/formats/history.md}.
+ * and shows why if there is none. {@link paxoslab.history.ClientHistory} does so for a run, and
+ * {@link paxoslab.history.WrongResultDiagnosis} finds the cause of a wrong result. The file format
+ * is {@code docs/formats/history.md}.
  *
  * <p>Imports {@code rules}, {@code trace}, {@code wire}.
  *

@@ -53,7 +53,7 @@ public record ChosenWrites(List<Write> writes, int getInstance) {
     List<Write> writes =
         entries.stream()
             .takeWhile(entry -> entry.operation != get)
-            .filter(entry -> !StoreChecks.isRead(entry.operation))
+            .filter(entry -> !StoreOperations.isRead(entry.operation))
             .toList();
     return Optional.of(new ChosenWrites(writes, index.decisionsOf(get).get(0).seq()));
   }
@@ -77,10 +77,10 @@ public record ChosenWrites(List<Write> writes, int getInstance) {
     StringBuilder value = new StringBuilder();
     for (Write write : writes) {
       if (takesEffect.test(write)) {
-        if (!StoreChecks.isAppend(write.operation)) {
+        if (!StoreOperations.isAppend(write.operation)) {
           value.setLength(0);
         }
-        value.append(StoreChecks.stringValue(write.operation));
+        value.append(StoreOperations.stringValue(write.operation));
       }
     }
     return value.toString();
@@ -106,8 +106,8 @@ public record ChosenWrites(List<Write> writes, int getInstance) {
     // Writes before the last put no longer have an effect.
     int lastPut =
         IntStream.range(0, writes.size())
-            .filter(
-                i -> !StoreChecks.isAppend(writes.get(i).operation) && !writes.get(i).isRepeated)
+            .filter(i ->
+                !StoreOperations.isAppend(writes.get(i).operation) && !writes.get(i).isRepeated)
             .max()
             .orElse(0);
     Stream<Write> firstMiscounted =
@@ -132,7 +132,7 @@ public record ChosenWrites(List<Write> writes, int getInstance) {
 
   /** How much more often a write's text occurs in a value than it should; may be negative. */
   public int extraOccurrences(Write write, String value) {
-    String text = StoreChecks.stringValue(write.operation);
+    String text = StoreOperations.stringValue(write.operation);
     return StringUtils.countMatches(value, text) - StringUtils.countMatches(expectedValue(), text);
   }
 }

@@ -126,10 +126,10 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
 
   private static String describeAnswers(OperationProgress progress) {
     List<Reply> replies = progress.operation().replies();
-    if (StoreChecks.completingReply(progress.operation()) != null) {
+    if (StoreOperations.completingReply(progress.operation()) != null) {
       return ", and its client got DONE";
-    } else if (replies.stream().anyMatch(StoreChecks::isDoneReply)) {
-      return StoreChecks.isDoneReply(replies.get(replies.size() - 1))
+    } else if (replies.stream().anyMatch(StoreOperations::isDoneReply)) {
+      return StoreOperations.isDoneReply(replies.get(replies.size() - 1))
           ? ", but each DONE was late or lost"
           : ", but got RETRY after a late or lost DONE";
     }
@@ -161,7 +161,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
    */
   Finding addDecisiveWrite(Finding finding, ClientOperation get, ChosenWrites log) {
     ChosenWrites.Write write =
-        log.soleExplanations(StoreChecks.stringValue(get))
+        log.soleExplanations(StoreOperations.stringValue(get))
             .filter(ChosenWrites.Write::isRepeated)
             .findFirst()
             .or(() -> log.effectiveWrites().stream().reduce((earlier, later) -> later))
@@ -211,7 +211,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
             index.withSameOpId(suspect).stream()
                 .filter(other -> !suspect.isCompleteBy(other.call().id()))
                 // A server may ignore the opIds of gets.
-                .filter(other -> !StoreChecks.isRead(suspect) || !StoreChecks.isRead(other))
+                .filter(other -> !StoreOperations.isRead(suspect) || !StoreOperations.isRead(other))
                 .max(Comparator.comparingInt(other -> other.call().id()))
                 .map(other -> describeReusedId(finding, other, suspect))
                 .stream())
@@ -248,7 +248,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
   private String describe(ClientOperation operation) {
     return name(operation.call())
         + "'s "
-        + OperationText.brief(StoreChecks.historyEntry(header, operation, Integer.MAX_VALUE));
+        + OperationText.brief(StoreOperations.historyEntry(header, operation, Integer.MAX_VALUE));
   }
 
   private String name(TraceEvent event) {

@@ -72,12 +72,12 @@ public final class StoreOperationIndex {
           .computeIfAbsent(idFields(operation).subList(0, 2), any -> new ArrayList<>())
           .add(operation);
     }
-    byKey.computeIfAbsent(StoreChecks.key(operation), key -> new ArrayList<>()).add(operation);
+    byKey.computeIfAbsent(StoreOperations.key(operation), key -> new ArrayList<>()).add(operation);
   }
 
   /** Returns all operations on this operation's key, including itself. */
   public List<ClientOperation> onSameKey(ClientOperation operation) {
-    return byKey.getOrDefault(StoreChecks.key(operation), List.of());
+    return byKey.getOrDefault(StoreOperations.key(operation), List.of());
   }
 
   /** Returns the decision of each instance that chose this operation, the lowest instance first. */
@@ -92,12 +92,12 @@ public final class StoreOperationIndex {
         return matchedById;
       }
     }
-    if (StoreChecks.isRead(operation) || !hasUniqueValue(operation)) {
+    if (StoreOperations.isRead(operation) || !hasUniqueValue(operation)) {
       return List.of();
     }
     // Servers that don't detect retries may not propose the ids at all, so match key and value.
     return decisionsWithAny(
-        List.of(List.of(StoreChecks.key(operation), StoreChecks.stringValue(operation))));
+        List.of(List.of(StoreOperations.key(operation), StoreOperations.stringValue(operation))));
   }
 
   private static List<List<Object>> allIdFields(ClientOperation operation) {
@@ -188,9 +188,9 @@ public final class StoreOperationIndex {
    */
   boolean hasUniqueValue(ClientOperation write) {
     return onSameKey(write).stream()
-        .filter(other -> other != write && !StoreChecks.isRead(other))
-        .noneMatch(
-            other -> StoreChecks.stringValue(other).contains(StoreChecks.stringValue(write)));
+        .filter(other -> other != write && !StoreOperations.isRead(other))
+        .noneMatch(other ->
+            StoreOperations.stringValue(other).contains(StoreOperations.stringValue(write)));
   }
 
   /** True if another operation has the same ids and key, so that a proposal could be either one. */
@@ -206,14 +206,14 @@ public final class StoreOperationIndex {
   boolean matchesLogPrefix(ClientOperation get) {
     List<ClientOperation> writes =
         onSameKey(get).stream()
-            .filter(other -> !StoreChecks.isRead(other) && !decisionsOf(other).isEmpty())
+            .filter(other -> !StoreOperations.isRead(other) && !decisionsOf(other).isEmpty())
             .sorted(Comparator.comparingInt(write -> decisionsOf(write).get(0).seq()))
             .toList();
     String value = "";
     for (ClientOperation write : writes) {
-      String written = StoreChecks.stringValue(write);
-      value = StoreChecks.isAppend(write) ? value + written : written;
-      if (value.equals(StoreChecks.stringValue(get))) {
+      String written = StoreOperations.stringValue(write);
+      value = StoreOperations.isAppend(write) ? value + written : written;
+      if (value.equals(StoreOperations.stringValue(get))) {
         return true;
       }
     }

@@ -32,13 +32,13 @@ import paxoslab.wire.Value;
  * {@code shownBy} with other evidence and another source line, and {@code marking} with other
  * highlighted events. An event's {@code at()} is its source line.
  */
-record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCallLog log) {
+record WrongReadExplainer(StoreResultDiagnosis store, StoreOperationIndex index, PaxosCallLog log) {
   /** Explains the violation if the client returned something other than the server's reply. */
   Optional<Finding> explainAlteredReply(Finding finding, ClientOperation get) {
-    Reply reply = StoreChecks.completingReply(get);
+    Reply reply = StoreOperations.completingReply(get);
     if (reply == null
         || !(reply.msg() instanceof GetReply getReply)
-        || getReply.value().equals(StoreChecks.stringValue(get))) {
+        || getReply.value().equals(StoreOperations.stringValue(get))) {
       return Optional.empty();
     }
     String text =
@@ -60,7 +60,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
    * because it mistook another operation's decision for it.
    */
   Optional<Finding> explainMixUp(Finding finding, ClientOperation operation) {
-    Reply reply = StoreChecks.completingReply(operation);
+    Reply reply = StoreOperations.completingReply(operation);
     if (reply == null
         || index.hasDuplicateId(operation)
         || !decisionsKnownAt(reply, operation).isEmpty()) {
@@ -121,7 +121,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
   /** Explains the violation if the get's result lacks a write that had completed before the get. */
   Optional<Finding> explainMissingWrite(
       Finding finding, ClientOperation get, List<ClientOperation> others) {
-    Reply reply = StoreChecks.completingReply(get);
+    Reply reply = StoreOperations.completingReply(get);
     if (reply == null) {
       return Optional.empty();
     }
@@ -131,7 +131,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
       return Optional.empty();
     }
     for (ClientOperation other : others) {
-      if (StoreChecks.isAppend(other) && appearsIn(other, get)) {
+      if (StoreOperations.isAppend(other) && appearsIn(other, get)) {
         Optional<Finding> explained = explainAppendAsPut(finding, missing, other);
         if (explained.isPresent()) {
           return explained;
@@ -146,7 +146,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
     MissingWrite last = null;
     for (ClientOperation other : others) {
       boolean isEarlierWrite =
-          !StoreChecks.isRead(other) && other.isCompleteBy(read.operation().call().id());
+          !StoreOperations.isRead(other) && other.isCompleteBy(read.operation().call().id());
       if (!isEarlierWrite || appearsIn(other, read.operation())) {
         continue;
       }
@@ -191,11 +191,11 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
   }
 
   private static boolean appearsIn(ClientOperation write, ClientOperation read) {
-    return StoreChecks.stringValue(read).contains(StoreChecks.stringValue(write));
+    return StoreOperations.stringValue(read).contains(StoreOperations.stringValue(write));
   }
 
   private static boolean isPut(ClientOperation operation) {
-    return !StoreChecks.isRead(operation) && !StoreChecks.isAppend(operation);
+    return !StoreOperations.isRead(operation) && !StoreOperations.isAppend(operation);
   }
 
   /** True for a put that the get's result shows, and that several instances chose. */
@@ -262,7 +262,7 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
     if (decision == null || start == null || decision.seq() < missing.seq()) {
       return Optional.empty();
     }
-    String putValue = putValueEndingWith(start.value(), StoreChecks.stringValue(append));
+    String putValue = putValueEndingWith(start.value(), StoreOperations.stringValue(append));
     if (putValue == null) {
       return Optional.empty();
     }
@@ -274,7 +274,8 @@ record WrongReadExplainer(StoreChecks store, StoreOperationIndex index, PaxosCal
                 Brief.of(new Value.Text(putValue)),
                 Brief.of(missing.write.call().value()));
     Reply appendReply =
-        StoreChecks.completingReply(StoreChecks.isAppend(missing.write) ? missing.write : append);
+        StoreOperations.completingReply(
+            StoreOperations.isAppend(missing.write) ? missing.write : append);
     return withReason(finding, start, text, Cause.APPEND_AS_PUT, missing.decision, decision)
         .map(explained ->
             appendReply == null

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.check.store.ChosenWrites;
 import paxoslab.check.store.ChosenWrites.Write;
-import paxoslab.check.store.StoreChecks;
+import paxoslab.check.store.StoreOperations;
 import paxoslab.diagnose.StoreText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.Effect;
@@ -212,7 +212,7 @@ public record MisappliedOperation(
     boolean beginsWithLaterWrite =
         log.effectiveWrites().stream()
             .filter(later -> later.seq() > suspect.seq())
-            .map(later -> StoreChecks.stringValue(later.operation()))
+            .map(later -> StoreOperations.stringValue(later.operation()))
             .anyMatch(text -> !text.isEmpty() && value.startsWith(text));
     return !beginsWithLaterWrite;
   }

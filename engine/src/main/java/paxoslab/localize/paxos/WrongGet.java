@@ -2,8 +2,8 @@ package paxoslab.localize.paxos;
 
 import java.util.Optional;
 import paxoslab.api.GetReply;
-import paxoslab.check.store.StoreChecks;
 import paxoslab.check.store.StoreOperationIndex;
+import paxoslab.check.store.StoreOperations;
 import paxoslab.history.ClientOperation;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -21,15 +21,15 @@ record WrongGet(ClientOperation operation, StoreOperationIndex store, Reply repl
     StoreOperationIndex store = StoreOperationIndex.of(trace.header(), trace.events());
     return store.operations().stream()
         .filter(operation -> operation.isComplete() && operation.result().id() == finding.at())
-        .filter(StoreChecks::isRead)
+        .filter(StoreOperations::isRead)
         .findFirst()
         .flatMap(get ->
-            Optional.ofNullable(StoreChecks.completingReply(get))
+            Optional.ofNullable(StoreOperations.completingReply(get))
                 .map(answer -> new WrongGet(get, store, answer)));
   }
 
   String key() {
-    return StoreChecks.key(operation);
+    return StoreOperations.key(operation);
   }
 
   String returned() {

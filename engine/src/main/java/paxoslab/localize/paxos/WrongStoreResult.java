@@ -7,7 +7,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import paxoslab.api.KvResult;
-import paxoslab.check.store.StoreChecks;
+import paxoslab.check.store.StoreOperations;
 import paxoslab.diagnose.StoreText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.history.ClientOperation;
@@ -133,14 +133,14 @@ public final class WrongStoreResult {
   private Optional<Finding> findUnchosen(WrongGet get) {
     Stream<ClientOperation> missingWrites =
         get.store().onSameKey(get.operation()).stream()
-            .filter(operation -> !StoreChecks.isRead(operation))
+            .filter(operation -> !StoreOperations.isRead(operation))
             .filter(write -> write.isCompleteBy(get.operation().call().id()))
-            .filter(write -> !get.returned().contains(StoreChecks.stringValue(write)))
+            .filter(write -> !get.returned().contains(StoreOperations.stringValue(write)))
             .sorted(Comparator.comparing(write -> -write.result().id()));
     return Stream.concat(Stream.of(get.operation()), missingWrites)
         .filter(operation -> get.store().progressOf(operation).isNeverChosen())
         .findFirst()
-        .map(StoreChecks::completingReply)
+        .map(StoreOperations::completingReply)
         .flatMap(done -> conditionThatAllowsDone(done).map(line -> blameUnchosenDone(done, line)));
   }
 
