@@ -106,4 +106,9 @@ record RecordedLine(
                 || (write.object() == recorded.owner
                     && write.paths().get(0).endsWith(recorded.label())));
   }
+
+  /** True for the entry into {@link paxoslab.api.Paxos#status}, which the simulator polls. */
+  boolean entersPaxosStatus() {
+    return isMethodEntry() && method().name().equals("status");
+  }
 }

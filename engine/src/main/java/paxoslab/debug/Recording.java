@@ -328,7 +328,7 @@ public final class Recording {
     boolean pollsOtherInstance = false;
     for (int i = 0; i < lines.size(); i++) {
       RecordedLine line = lines.get(i);
-      if (instance != null && line.isMethodEntry() && line.method().name().endsWith("status")) {
+      if (instance != null && line.entersPaxosStatus()) {
         pollsOtherInstance =
             line.arguments().noneMatch(seq -> !seq.isObject() && seq.plainText().equals(instance));
       }

@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 import paxoslab.check.store.StoreChecks;
+import paxoslab.diagnose.StoryBuilder.LostRequests;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
@@ -92,7 +93,7 @@ public final class Explanation {
     Finding none =
         new Finding("", Severity.ADVICE, TraceEvent.NONE, TraceEvent.NONE, "", List.of(), null);
     Explanation told = new Explanation(none, trace, new Heading("", "", "", 0));
-    List<Step> rows = told.rowsUpTo(TraceEvent.NONE, /* listsLostRequests= */ false);
+    List<Step> rows = told.rowsUpTo(TraceEvent.NONE, LostRequests.ONLY_EVIDENCE);
     return new StoryTable(told.withStory(rows).story(), "").text();
   }
 
@@ -138,17 +139,17 @@ public final class Explanation {
    */
   private List<Step> rowsIfTheyFit(int lastEventId) {
     if (DroppableMessages.countForcedDrops(trace.events(), trace.choices()) == 0) {
-      List<Step> withLosses = rowsUpTo(lastEventId, /* listsLostRequests= */ true);
+      List<Step> withLosses = rowsUpTo(lastEventId, LostRequests.ALL);
       if (fits(withLosses)) {
         return withLosses;
       }
     }
-    List<Step> rows = rowsUpTo(lastEventId, /* listsLostRequests= */ false);
+    List<Step> rows = rowsUpTo(lastEventId, LostRequests.ONLY_EVIDENCE);
     return fits(rows) ? rows : List.of();
   }
 
-  private List<Step> rowsUpTo(int lastEventId, boolean listsLostRequests) {
-    return StoryBuilder.rowsUpTo(lastEventId, finding, trace, words, listsLostRequests);
+  private List<Step> rowsUpTo(int lastEventId, LostRequests lostRequests) {
+    return StoryBuilder.rowsUpTo(lastEventId, finding, trace, words, lostRequests);
   }
 
   /** Tries the rows, with room for the commands that are added later. */

@@ -1,19 +1,14 @@
 package paxoslab.diagnose;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -59,9 +54,10 @@ final class OperationHistory {
 
   private final @Nullable StoreOperationIndex store;
 
-  // A long block asks for its text several times, and each of these reads the whole run.
+  private final @Nullable StoreLogSection logSection;
+
+  // A long block asks for its text several times, and each history reads the whole run.
   private final Map<ClientOperation, String> textByOperation = new HashMap<>();
-  private final Map<Integer, ServerLog> logByServer = new HashMap<>();
 
   private record Row(int event, String text) {}
 
@@ -85,6 +81,10 @@ final class OperationHistory {
                     .thenComparing(
                         operation -> store != null && !StoreOperations.isRead(operation)))
             .toList();
+    this.logSection =
+        store == null
+            ? null
+            : new StoreLogSection(finding, evidence, involved, store, words.index, past.size());
   }
 
   private boolean isRepeatedWrite(ClientOperation operation) {
@@ -161,15 +161,18 @@ final class OperationHistory {
   }
 
   String text(Set<Block.Cut> cuts) {
-    List<ClientOperation> shown =
-        shown(
-            cuts.contains(Block.Cut.SECOND_OPERATION)
-                ? 1
-                : cuts.contains(Block.Cut.THIRD_OPERATION) ? 2 : MAX_OPERATIONS);
+    List<ClientOperation> shown = shown(maxOperations(cuts));
     StringBuilder text = new StringBuilder();
     shown.forEach(
         operation -> text.append(textByOperation.computeIfAbsent(operation, this::history)));
-    return text + (store == null || shown.isEmpty() ? "" : log(store, cuts));
+    return text + (logSection == null || shown.isEmpty() ? "" : logSection.text(cuts));
+  }
+
+  private static int maxOperations(Set<Block.Cut> cuts) {
+    if (cuts.contains(Block.Cut.SECOND_OPERATION)) {
+      return 1;
+    }
+    return cuts.contains(Block.Cut.THIRD_OPERATION) ? 2 : MAX_OPERATIONS;
   }
 
   private String history(ClientOperation operation) {
@@ -293,25 +296,28 @@ final class OperationHistory {
       return rows;
     }
     rows.add(new Row(operation.result().id(), words.answer(operation.result())));
-    List<ClientOperation> later =
-        operations.stream()
-            .filter(other ->
-                other.call().peer() == operation.call().peer()
-                    && other.call().id() > operation.call().id())
-            .toList();
-    if (!later.isEmpty()) {
-      List<String> calls = later.stream().map(other -> StoreText.call(other.call())).toList();
-      String summary =
-          calls.size() > MAX_LISTED
-              ? "%d operations, the last being %s"
-                  .formatted(calls.size(), calls.get(calls.size() - 1))
-              : Phrases.joinWithAnd(calls);
-      rows.add(
-          new Row(
-              later.get(0).call().id(),
-              words.index.name(operation.call().peer()) + " has since called " + summary));
-    }
+    laterCallsRow(operation).ifPresent(rows::add);
     return rows;
+  }
+
+  /** What the client has called since a completed operation. */
+  private Optional<Row> laterCallsRow(ClientOperation operation) {
+    int client = operation.call().peer();
+    List<TraceEvent.Invoke> later =
+        operations.stream()
+            .map(ClientOperation::call)
+            .filter(call -> call.peer() == client && call.id() > operation.call().id())
+            .toList();
+    if (later.isEmpty()) {
+      return Optional.empty();
+    }
+    List<String> calls = later.stream().map(call -> StoreText.call(call)).toList();
+    String summary =
+        calls.size() > MAX_LISTED
+            ? "%d operations, the last being %s".formatted(calls.size(), calls.getLast())
+            : Phrases.joinWithAnd(calls);
+    return Optional.of(
+        new Row(later.getFirst().id(), words.index.name(client) + " has since called " + summary));
   }
 
   /** The first report of each Paxos instance that chose an operation, the lowest first. */
@@ -330,69 +336,5 @@ final class OperationHistory {
             requests.stream()
                 .anyMatch(request -> ReplicatedCommands.contains(result.value(), request)))
         .toList();
-  }
-
-  /** How far each server in the evidence has come, and the instances that the evidence names. */
-  private String log(StoreOperationIndex store, Set<Block.Cut> cuts) {
-    Set<Integer> servers = new TreeSet<>(List.of(finding.peer()));
-    evidence.forEach(event -> servers.add(event.peer()));
-    servers.removeIf(node -> node < 0 || node >= words.index.servers());
-    if (cuts.contains(Block.Cut.OTHER_SERVERS_LOGS) && servers.contains(finding.peer())) {
-      servers.retainAll(List.of(finding.peer()));
-    }
-    int end = past.get(past.size() - 1).id() + 1;
-    List<String> summaries = new ArrayList<>();
-    Set<Integer> firstNotDone = new TreeSet<>();
-    for (int server : servers.stream().limit(MAX_LISTED).toList()) {
-      ServerLog log =
-          logByServer.computeIfAbsent(server, any -> ServerLog.of(server, words.index, end));
-      summaries.add(words.index.name(server) + " " + log.describe());
-      firstNotDone.add(log.firstNotDone());
-    }
-    Set<Integer> instances = new LinkedHashSet<>();
-    Set<Integer> repeats = new HashSet<>();
-    for (ClientOperation operation : involved) {
-      List<Integer> chosenIn = store.decisionsOf(operation).stream().map(StatusIs::seq).toList();
-      chosenIn.stream().limit(2).forEach(instances::add);
-      chosenIn.stream().skip(1).forEach(repeats::add);
-    }
-    for (TraceEvent event : evidence) {
-      if (event instanceof StatusIs decision && decision.isChosen()) {
-        instances.add(decision.seq());
-      } else if (event instanceof TraceEvent.PeerCall call) {
-        instances.add(call.seq());
-      }
-    }
-    instances.addAll(firstNotDone);
-    NavigableMap<Integer, StatusIs> decisions = store.decisions();
-    instances.retainAll(decisions.keySet());
-    // If there is room, the instances between these follow, or else the latest ones.
-    Set<Integer> others =
-        (instances.isEmpty()
-                ? decisions
-                : decisions.subMap(
-                    Collections.min(instances), true, Collections.max(instances), true))
-            .descendingKeySet();
-    if (instances.isEmpty() || others.size() <= Block.MOST_HISTORY) {
-      others.stream().limit(Block.MOST_HISTORY).forEach(instances::add);
-    }
-    List<Integer> shown = instances.stream().limit(Block.MOST_HISTORY).sorted().toList();
-    List<Value> values =
-        shown.stream().map(seq -> Objects.requireNonNull(decisions.get(seq)).value()).toList();
-    List<String> rows = new ArrayList<>();
-    for (int seq : shown) {
-      Value value = Objects.requireNonNull(Objects.requireNonNull(decisions.get(seq)).value());
-      String text = Brief.withoutFieldNames(value);
-      List<Value> lookalikes =
-          values.stream().filter(other -> Brief.withoutFieldNames(other).equals(text)).toList();
-      rows.add(
-          "instance %-3d %s%s%s"
-              .formatted(
-                  seq,
-                  text,
-                  Brief.difference(value, lookalikes),
-                  repeats.contains(seq) ? " again" : ""));
-    }
-    return Block.paragraph("Log", String.join("\n", summaries)) + Block.rows(rows);
   }
 }

@@ -35,6 +35,12 @@ import paxoslab.trace.TraceEvent.Timeout;
  * event.
  */
 final class StoryBuilder {
+  /** Which of the requests that the network lost get a row. */
+  enum LostRequests {
+    ALL,
+    ONLY_EVIDENCE
+  }
+
   private final Finding finding;
   private final EventText eventText;
   private final MessageRemarks remarks;
@@ -45,8 +51,7 @@ final class StoryBuilder {
   /** The id of the last event that the table covers. */
   private final int lastEventId;
 
-  /** True if each request that the network lost gets a row. */
-  private boolean listsLostRequests;
+  private final LostRequests lostRequests;
 
   private final List<Step> rows = new ArrayList<>();
 
@@ -63,7 +68,12 @@ final class StoryBuilder {
   private final Map<Integer, Integer> lastRowByNode = new HashMap<>();
 
   private StoryBuilder(
-      Finding finding, EventText eventText, int lastEventId, List<Integer> evidence) {
+      Finding finding,
+      EventText eventText,
+      int lastEventId,
+      List<Integer> evidence,
+      LostRequests lostRequests) {
+    this.lostRequests = lostRequests;
     this.finding = finding;
     this.eventText = eventText;
     this.remarks = new MessageRemarks(finding, eventText.index);
@@ -82,7 +92,11 @@ final class StoryBuilder {
     int lastEventId = missedDeadline ? Integer.MAX_VALUE : lastRelevantEvent(finding);
     StoryBuilder story =
         new StoryBuilder(
-            finding, eventText, lastEventId, events.stream().map(TraceEvent::id).toList());
+            finding,
+            eventText,
+            lastEventId,
+            events.stream().map(TraceEvent::id).toList(),
+            LostRequests.ONLY_EVIDENCE);
     for (TraceEvent event : events) {
       if (event instanceof TraceEvent.Reply reply) {
         story.rowByReply.put(reply.id(), story.rows.size());
@@ -145,9 +159,9 @@ final class StoryBuilder {
       Finding finding,
       Trace trace,
       EventText eventText,
-      boolean listsLostRequests) {
-    StoryBuilder story = new StoryBuilder(finding, eventText, lastEventId, finding.evidence());
-    story.listsLostRequests = listsLostRequests;
+      LostRequests lostRequests) {
+    StoryBuilder story =
+        new StoryBuilder(finding, eventText, lastEventId, finding.evidence(), lostRequests);
     Predicate<TraceEvent> isReplication = replicationFilter(eventText.index);
     // Replication traffic would fill the page, so it is shown only if the evidence includes it.
     boolean showsReplication =
@@ -209,7 +223,7 @@ final class StoryBuilder {
         || changesFaults(event)
         || busyArrivals.contains(event.id())
         || isApplicationEvent(event)
-        || (listsLostRequests && isLostBetweenServers(event))) {
+        || (lostRequests == LostRequests.ALL && isLostBetweenServers(event))) {
       addRow(rowNotingLoss(event), event);
     }
   }
