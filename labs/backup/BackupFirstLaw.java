@@ -1,6 +1,7 @@
 package backup;
 
 import static java.util.Objects.requireNonNull;
+import static paxoslab.lab.ViolationMessage.headline;
 
 import backup.api.CopyArgs;
 import backup.api.CopyReply;
@@ -116,8 +117,10 @@ final class BackupFirstLaw {
         .label("replies without %s", view.backup())
         .at("new DepositReply")
         .breaks(
-            "%s answered %s's %s %s %s: %s."
-                .formatted(now.node(), now.other(), request, circumstance, view.backup(), reason),
+            headline(
+                    "%s answered %s's %s %s %s",
+                    now.node(), now.other(), request, circumstance, view.backup())
+                .detail("%s", reason),
             proof);
   }
 

@@ -1,5 +1,7 @@
 package backup;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import backup.api.CopyArgs;
 import backup.api.PingArgs;
 import backup.api.View;
@@ -12,9 +14,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
+import paxoslab.lab.ViolationMessage;
 
 /**
  * Lists the invariants of the primary-backup lab, and defines those on view changes and on state
@@ -31,25 +33,23 @@ final class BackupLaws {
   private BackupLaws() {}
 
   static List<Law> all() {
-    return Stream.of(
-            latestView(),
-            SteadyPingLaw.law(),
-            StateTransferLaws.newestCopy(),
-            StateTransferLaws.wholeCopy(),
-            SentTransferLaws.newVersion(),
-            SentTransferLaws.oneAnswer(),
-            IgnoredTransferLaw.law(),
-            ViewNumberLaw.law(),
-            StuckViewDiagnosis.law(),
-            PrimaryLaws.lateView(),
-            PrimaryLaws.onlyPrimary(),
-            CopyBeforeReadyLaw.law(),
-            BackupFirstLaw.law(),
-            nextPrimary(),
-            readyFirst(),
-            oneRole())
-        .map(Law::declaresFacts)
-        .toList();
+    return List.of(
+        latestView(),
+        SteadyPingLaw.law(),
+        StateTransferLaws.newestCopy(),
+        StateTransferLaws.wholeCopy(),
+        SentTransferLaws.newVersion(),
+        SentTransferLaws.oneAnswer(),
+        IgnoredTransferLaw.law(),
+        ViewNumberLaw.law(),
+        StuckViewDiagnosis.law(),
+        PrimaryLaws.lateView(),
+        PrimaryLaws.onlyPrimary(),
+        CopyBeforeReadyLaw.law(),
+        BackupFirstLaw.law(),
+        nextPrimary(),
+        readyFirst(),
+        oneRole());
   }
 
   private static Law latestView() {
@@ -68,12 +68,13 @@ final class BackupLaws {
             CopyArgs.class,
             (now, copy, reply) -> {
               if (reply.ok()) {
-                String sentence =
-                    "{p} acknowledged %s's state transfer of view {new}, but had already seen view {old}.";
+                ViolationMessage message =
+                    headline("{p} acknowledged %s's state transfer of view {new}", now.other())
+                        .clause("but had already seen view {old}");
                 now.cause("{p} acknowledges {other}'s state of view %d", copy.view())
                     .label("accepts view %d", copy.view())
                     .at(".view()")
-                    .mustNotFall(now.node(), copy.view(), sentence.formatted(now.other()));
+                    .mustNotFall(now.node(), copy.view(), message);
               }
             });
   }
@@ -129,13 +130,12 @@ final class BackupLaws {
                 .label("promotes %s", view.primary())
                 .at("new View")
                 .breaks(
-                    "%s made %s the primary of view %d, although %s was the backup of view %d."
-                        .formatted(
-                            now.node(),
-                            view.primary(),
-                            view.number(),
-                            backup.isEmpty() ? "nobody" : backup,
-                            previous.view().number()),
+                    headline(
+                            "%s made %s the primary of view %d",
+                            now.node(), view.primary(), view.number())
+                        .clause(
+                            "although %s was the backup of view %d",
+                            backup.isEmpty() ? "nobody" : backup, previous.view().number()),
                     proof);
           }
         });
@@ -186,8 +186,10 @@ final class BackupLaws {
                 .label("view %d too early", view.number())
                 .at("new View")
                 .breaks(
-                    "%s began view %d, although no ping had told it that %s was ready for view %d."
-                        .formatted(now.node(), view.number(), primary, previous.view().number()),
+                    headline("%s began view %d", now.node(), view.number())
+                        .clause(
+                            "although no ping had told it that %s was ready for view %d",
+                            primary, previous.view().number()),
                     previous.announcedStep());
           }
         });

@@ -1,5 +1,7 @@
 package backup;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import backup.api.CopyArgs;
 import backup.api.CopyReply;
 import backup.api.DepositArgs;
@@ -123,13 +125,11 @@ final class CopyBeforeReadyLaw {
             view.primary())
         .label("is ready too early")
         .breaks(
-            "%s said that it was ready for view %d, but its backup %s had not acknowledged %s's deposit. Then %3$s was made the primary of view %5$d."
-                .formatted(
-                    previous.primary(),
-                    previous.number(),
-                    view.primary(),
-                    depositArrival.other(),
-                    view.number()),
+            headline("%s said that it was ready for view %d", previous.primary(), previous.number())
+                .clause(
+                    "but its backup %s had not acknowledged %s's deposit",
+                    view.primary(), depositArrival.other())
+                .sentence("Then %s was made the primary of view %d", view.primary(), view.number()),
             depositArrival.step("{p} gets {other}'s deposit"),
             now.step("{p} announces %s as the primary of view %d", view.primary(), view.number()));
   }

@@ -1,5 +1,7 @@
 package backup;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import backup.api.CopyArgs;
 import backup.api.DepositArgs;
 import java.util.HashMap;
@@ -88,14 +90,11 @@ final class IgnoredTransferLaw {
         .at(".version()")
         .explains(
             now.step("{p} returns %d", balance),
-            "%s returned %d, which matches a state transfer of view %d: it had since acknowledged %s's state of view %d, which gives %d and whose version was no higher."
-                .formatted(
-                    now.node(),
-                    balance,
-                    oldState.args().view(),
-                    transfer.moment().other(),
-                    transfer.args().view(),
-                    transfer.minResult(deposit)),
+            headline("%s returned %d", now.node(), balance)
+                .clause("which matches a state transfer of view %d", oldState.args().view())
+                .detail(
+                    "it had since acknowledged %s's state of view %d, which gives %d and whose version was no higher",
+                    transfer.moment().other(), transfer.args().view(), transfer.minResult(deposit)),
             oldState.moment());
   }
 }

@@ -1,5 +1,7 @@
 package backup;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import backup.api.CopyArgs;
 import backup.api.DepositArgs;
 import backup.api.DepositReply;
@@ -64,8 +66,11 @@ final class PrimaryLaws {
     int latestNumber = latest.view().number();
     Moment ping = stale.since().sent().step("{p} sends a ping");
     ping.breaks(
-        "%s answered %s's %s without another server's acknowledgement, although it had been told of view %d. The last reply from the view service had the older view %d."
-            .formatted(now.node(), now.other(), describeKind(deposit), latestNumber, staleNumber),
+        headline(
+                "%s answered %s's %s without another server's acknowledgement",
+                now.node(), now.other(), describeKind(deposit))
+            .clause("although it had been told of view %d", latestNumber)
+            .sentence("The last reply from the view service had the older view %d", staleNumber),
         latest.since().step("{p} is told of view %d", latestNumber),
         stale
             .since()
@@ -93,9 +98,10 @@ final class PrimaryLaws {
     if (latest != null && !latest.view().primary().equals(now.node()) && !sendsToItself) {
       now.step("{p} sends {other} a state transfer")
           .breaks(
-              "%s sent %s a state transfer of view %d, but had been told that %s."
-                  .formatted(
-                      now.node(), now.other(), transfer.view(), describePrimary(latest.view())),
+              headline(
+                      "%s sent %s a state transfer of view %d",
+                      now.node(), now.other(), transfer.view())
+                  .clause("but had been told that %s", describePrimary(latest.view())),
               latest.learnedStep().label("not the primary"));
     }
   }
@@ -110,12 +116,8 @@ final class PrimaryLaws {
       now.cause("{p} answers {other}'s %s", describeKind(deposit))
           .decidedAt(".primary()")
           .breaks(
-              "%s answered %s's %s, but had been told that %s."
-                  .formatted(
-                      now.node(),
-                      now.other(),
-                      describeKind(deposit),
-                      describePrimary(latest.view())),
+              headline("%s answered %s's %s", now.node(), now.other(), describeKind(deposit))
+                  .clause("but had been told that %s", describePrimary(latest.view())),
               latest.learnedStep().label("not the primary"));
     }
   }

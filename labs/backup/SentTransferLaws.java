@@ -1,5 +1,7 @@
 package backup;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import backup.api.CopyArgs;
 import backup.api.DepositArgs;
 import backup.api.DepositReply;
@@ -71,9 +73,11 @@ final class SentTransferLaws {
       if (receiver.equals(now.node())) {
         sent.explains(
             now,
-            "%s sent %s a changed state with version %d, which is no higher than in its previous state transfer. Later %2$s returned %4$d."
-                .formatted(
-                    sent.node(), receiver, firstConflict.later().args().version(), reply.balance()),
+            headline(
+                    "%s sent %s a changed state with version %d",
+                    sent.node(), receiver, firstConflict.later().args().version())
+                .clause("which is no higher than in its previous state transfer")
+                .sentence("Later %s returned %d", receiver, reply.balance()),
             firstConflict.earlier().moment());
       }
     }
@@ -120,14 +124,18 @@ final class SentTransferLaws {
             .sent()
             .explains(
                 now,
-                "%s recorded two results for %s's deposit: the duplicate table in its state transfers had %d, and later %d."
-                    .formatted(now.node(), now.other(), first.balance(), conflicting.balance()),
+                headline("%s recorded two results for %s's deposit", now.node(), now.other())
+                    .detail(
+                        "the duplicate table in its state transfers had %d, and later %d",
+                        first.balance(), conflicting.balance()),
                 first.sent());
       } else if (!isSuperseded(deposit)) {
         now.explains(
             now,
-            "%s didn't give %s the result that it had recorded: it returned %d, but the duplicate table in its state transfer had %d."
-                .formatted(now.node(), now.other(), reply.balance(), first.balance()),
+            headline("%s didn't give %s the result that it had recorded", now.node(), now.other())
+                .detail(
+                    "it returned %d, but the duplicate table in its state transfer had %d",
+                    reply.balance(), first.balance()),
             first.sent());
       }
     }

@@ -1,6 +1,7 @@
 package backup;
 
 import static java.util.Objects.requireNonNull;
+import static paxoslab.lab.ViolationMessage.headline;
 
 import backup.api.CopyArgs;
 import backup.api.CopyReply;
@@ -142,13 +143,10 @@ final class StateTransferLaws {
           .label("gets the older state")
           .at(".version()", ".accounts()")
           .breaks(
-              "%s %s: %s had arrived, and then %s, which %s had sent earlier."
-                  .formatted(
-                      symptomStep.node(),
-                      symptom,
-                      newestBalances,
-                      staleBalances,
-                      stale.moment().other()),
+              headline("%s %s", symptomStep.node(), symptom)
+                  .detail(
+                      "%s had arrived, and then %s, which %s had sent earlier",
+                      newestBalances, staleBalances, stale.moment().other()),
               newest
                   .moment()
                   .step("{p} gets a state with %s", newestBalances)
@@ -231,14 +229,13 @@ final class StateTransferLaws {
           .label("omits the deposit")
           .at("new CopyArgs")
           .breaks(
-              "%s's state transfer to %s didn't record %s's deposit of %d as executed: it sent %s. Then %2$s returned %6$d for that deposit, more than all deposits to the account together."
-                  .formatted(
-                      transferSent.node(),
-                      now.node(),
-                      now.other(),
-                      amount,
-                      transferSent.words(),
-                      balance),
+              headline(
+                      "%s's state transfer to %s didn't record %s's deposit of %d as executed",
+                      transferSent.node(), now.node(), now.other(), amount)
+                  .detail("it sent %s", transferSent.words())
+                  .sentence(
+                      "Then %s returned %d for that deposit, more than all deposits to the account together",
+                      now.node(), balance),
               firstReply,
               now.step("{p} returns %d for the deposit", balance));
     }

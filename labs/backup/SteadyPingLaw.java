@@ -1,5 +1,7 @@
 package backup;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import backup.api.PingArgs;
 import backup.api.View;
 import java.time.Duration;
@@ -73,13 +75,12 @@ final class SteadyPingLaw {
       backupPings
           .get(backupPings.size() - 1)
           .breaks(
-              "%s sent only %d of its 8 pings in 2 s, and %s began view %d without a backup. The primary %s has sent no ping for 2 s."
-                  .formatted(
-                      removal.backup(),
-                      backupPings.size(),
-                      announcement.node(),
-                      removal.view().number(),
-                      removal.view().primary()),
+              headline(
+                      "%s sent only %d of its 8 pings in 2 s", removal.backup(), backupPings.size())
+                  .clause(
+                      "and %s began view %d without a backup",
+                      announcement.node(), removal.view().number())
+                  .sentence("The primary %s has sent no ping for 2 s", removal.view().primary()),
               announcement);
     }
   }

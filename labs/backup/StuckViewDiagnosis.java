@@ -1,6 +1,7 @@
 package backup;
 
 import static java.util.Objects.requireNonNull;
+import static paxoslab.lab.ViolationMessage.headline;
 
 import backup.api.PingArgs;
 import backup.api.View;
@@ -210,9 +211,12 @@ final class StuckViewDiagnosis {
     now.step("{p} still keeps view %d", view.number())
         .asks("What should {p} do when the primary or the backup stops pinging?")
         .breaks(
-            "%s keeps %s as the %s of view %d, although it last answered a ping from that server %d ms ago."
-                .formatted(
-                    now.node(), lastReply.other(), role, view.number(), now.millisSince(lastReply)),
+            headline(
+                    "%s keeps %s as the %s of view %d",
+                    now.node(), lastReply.other(), role, view.number())
+                .clause(
+                    "although it last answered a ping from that server %d ms ago",
+                    now.millisSince(lastReply)),
             lastReply.step("{p} answers a ping from {other} for the last time"));
   }
 
@@ -231,14 +235,13 @@ final class StuckViewDiagnosis {
         .step("{p} announces view %d, without a backup", view.number())
         .asks("When does {p} consider a server dead, and how long had the backup been silent?")
         .breaks(
-            "%s removed the backup %s, although it had answered a ping from %s only %d ms earlier. It announced %s after %s."
-                .formatted(
-                    viewStart.node(),
-                    previousView.backup(),
-                    previousView.backup(),
-                    viewStart.millisSince(lastReply),
-                    ViewNumberLaw.describe(view),
-                    ViewNumberLaw.describe(previousView)),
+            headline("%s removed the backup %s", viewStart.node(), previousView.backup())
+                .clause(
+                    "although it had answered a ping from %s only %d ms earlier",
+                    previousView.backup(), viewStart.millisSince(lastReply))
+                .sentence(
+                    "It announced %s after %s",
+                    ViewNumberLaw.describe(view), ViewNumberLaw.describe(previousView)),
             lastReply.step("{p} answers a ping from the backup %s", previousView.backup()));
   }
 
@@ -252,21 +255,19 @@ final class StuckViewDiagnosis {
     String viewChange =
         previousView.number() == 0
             ? ""
-            : " %s announced %s after %s."
+            : "%s announced %s after %s"
                 .formatted(
                     now.node(), ViewNumberLaw.describe(view), ViewNumberLaw.describe(previousView));
     now.step("{p} still keeps view %d", view.number())
         .asks("Why did {p} start this view, and when does its primary report that it is ready?")
         .breaks(
-            "%s hasn't heard that %s is ready for view %d: the view must not change, although %s last answered a ping from %s %d ms ago.%s"
-                .formatted(
-                    now.node(),
-                    view.primary(),
-                    view.number(),
-                    now.node(),
-                    silent,
-                    now.millisSince(lastReply),
-                    viewChange),
+            headline(
+                    "%s hasn't heard that %s is ready for view %d",
+                    now.node(), view.primary(), view.number())
+                .detail(
+                    "the view must not change, although %s last answered a ping from %s %d ms ago",
+                    now.node(), silent, now.millisSince(lastReply))
+                .sentence("%s", viewChange),
             viewStart.step("{p} announces view %d", view.number()),
             lastReply.step("{p} answers a ping from {other} for the last time"));
   }
@@ -279,8 +280,11 @@ final class StuckViewDiagnosis {
         .label("still no backup")
         .asks("When does {p} consider the primary ready, and how does it then find an idle server?")
         .breaks(
-            "{p} gave %s no backup, although %s was idle: %1$s had reported that it was ready for view %4$d, and {p} answered two pings from %2$s, %3$d ms apart, with that view."
-                .formatted(view.primary(), firstReply.other(), waited, view.number()),
+            headline("{p} gave %s no backup", view.primary())
+                .clause("although %s was idle", firstReply.other())
+                .detail(
+                    "%s had reported that it was ready for view %d, and {p} answered two pings from %s, %d ms apart, with that view",
+                    view.primary(), view.number(), firstReply.other(), waited),
             viewStart
                 .step("{p} announces view %d: %s is the primary", view.number(), view.primary())
                 .label("no backup yet"),

@@ -1,10 +1,13 @@
 package backup;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import backup.api.PingArgs;
 import backup.api.View;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
+import paxoslab.lab.ViolationMessage;
 
 /**
  * Explains a stalled run by a new view whose number isn't higher than its predecessor's, so that
@@ -50,12 +53,10 @@ final class ViewNumberLaw {
       String text = "{p} announced its first primary in a view with the number %d.";
       violation = () -> announcement.breaksByItself(text.formatted(view.number()));
     } else if (previous != null && view.number() <= previous.view().number()) {
-      String text = "{p} announced a new view without a higher number: first %s, and then %s.";
-      violation =
-          () ->
-              announcement.breaks(
-                  text.formatted(describe(previous.view()), describe(view)),
-                  previous.announcedStep());
+      ViolationMessage message =
+          headline("{p} announced a new view without a higher number")
+              .detail("first %s, and then %s", describe(previous.view()), describe(view));
+      violation = () -> announcement.breaks(message, previous.announcedStep());
     }
   }
 

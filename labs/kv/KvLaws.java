@@ -1,6 +1,7 @@
 package kv;
 
 import static java.util.Objects.requireNonNull;
+import static paxoslab.lab.ViolationMessage.headline;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -8,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import kv.api.Answer;
 import kv.api.Operation;
 import kv.api.Operation.Kind;
@@ -30,14 +30,12 @@ final class KvLaws {
   private KvLaws() {}
 
   static List<Law> all() {
-    return Stream.of(
-            OperationNumberLaw.law(),
-            sameAnswer(),
-            noLocalReplies(),
-            countsOnce(),
-            EndlessRetryLaw.law())
-        .map(Law::declaresFacts)
-        .toList();
+    return List.of(
+        OperationNumberLaw.law(),
+        sameAnswer(),
+        noLocalReplies(),
+        countsOnce(),
+        EndlessRetryLaw.law());
   }
 
   /** Checks only a client's latest operation, because nobody reads replies to earlier ones. */
@@ -75,9 +73,10 @@ final class KvLaws {
     now.cause("{p} returns \"%s\" for the same operation", result)
         .at(".opId()")
         .breaks(
-            "%s returned \"%s\" for %s's %s, but %s had returned \"%s\" before."
-                .formatted(
-                    now.node(), result, now.other(), now.operation(), firstServer, firstResult),
+            headline(
+                    "%s returned \"%s\" for %s's %s",
+                    now.node(), result, now.other(), now.operation())
+                .clause("but %s had returned \"%s\" before", firstServer, firstResult),
             firstReply.step("{p} returns \"%s\" for {other}'s %s", firstResult, now.operation()));
   }
 
@@ -144,8 +143,12 @@ final class KvLaws {
         .at(".opId()")
         .explains(
             now,
-            "{p} returned a value that contains %s's %s more than once: that request arrived at %s and later at %s, and {p} returned \"%s\"."
-                .formatted(first.other(), first.operation(), first.node(), last.node(), result),
+            headline(
+                    "{p} returned a value that contains %s's %s more than once",
+                    first.other(), first.operation())
+                .detail(
+                    "that request arrived at %s and later at %s, and {p} returned \"%s\"",
+                    first.node(), last.node(), result),
             first.step("{p} gets {other}'s %s", first.operation()),
             last.step("The same operation arrives again, at {p}"));
   }
@@ -184,8 +187,10 @@ final class KvLaws {
           .at(".kind()")
           .explains(
               now,
-              "{p} answered %s's %s without waiting for the replicated log: it immediately returned \"%s\"."
-                  .formatted(now.other(), now.operation(), reply.value()));
+              headline(
+                      "{p} answered %s's %s without waiting for the replicated log",
+                      now.other(), now.operation())
+                  .detail("it immediately returned \"%s\"", reply.value()));
     } else {
       now.cause("{p} replies to {other} before the operation is replicated")
           .label("replies locally")

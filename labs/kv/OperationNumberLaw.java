@@ -1,5 +1,7 @@
 package kv;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -82,9 +84,10 @@ final class OperationNumberLaw {
         .label("takes a new number")
         .at("new Operation")
         .breaks(
-            "%s had no ok reply to its request with opId %d, and sent %s with opId %d."
-                .formatted(
-                    now.node(), previous.operation().opId(), now.operation(), request.opId()),
+            headline(
+                    "%s had no ok reply to its request with opId %d",
+                    now.node(), previous.operation().opId())
+                .clause("and sent %s with opId %d", now.operation(), request.opId()),
             previous.step());
   }
 }

@@ -1,6 +1,7 @@
 package shards;
 
 import static java.util.Objects.requireNonNull;
+import static paxoslab.lab.ViolationMessage.headline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import shards.api.GetArgs;
@@ -115,24 +115,25 @@ final class AtomicSwapLaw {
   private static void reportLostUpdate(
       Moment now, PutArgs put, List<Access> earlierReads, Access overwritten) {
     String swapper = "c" + put.clientId();
-    String readsText =
-        earlierReads.stream()
-            .map(read ->
-                "%s read %s = \"%s\", ".formatted(swapper, read.request().key(), read.value()))
-            .collect(Collectors.joining());
-    List<Moment> proof = new ArrayList<>(earlierReads.stream().map(Access::reply).toList());
-    proof.add(overwritten.reply());
-    now.breaks(
-        "c%d's %s came between two requests of %s's %s: %sc%1$d wrote %s = \"%s\", and %3$s overwrote that with \"%8$s\"."
-            .formatted(
-                overwritten.request().clientId(),
-                overwritten.reply().operationName(),
-                swapper,
-                now.operation().replace("\"", ""),
-                readsText,
-                put.key(),
-                overwritten.value(),
-                put.value()),
-        proof);
+    List<String> events = new ArrayList<>();
+    List<Moment> proof = new ArrayList<>();
+    for (Access read : earlierReads) {
+      events.add("%s read %s = \"%s\"".formatted(swapper, read.request().key(), read.value()));
+      proof.add(read.reply().caption("%s", events.getLast()));
+    }
+    String writer = "c" + overwritten.request().clientId();
+    events.add("%s wrote %s = \"%s\"".formatted(writer, put.key(), overwritten.value()));
+    proof.add(overwritten.reply().caption("%s", events.getLast()));
+    String overwrite = "%s overwrote that with \"%s\"".formatted(swapper, put.value());
+    now.caption("%s", overwrite)
+        .breaks(
+            headline(
+                    "%s's %s came between two requests of %s's %s",
+                    writer,
+                    overwritten.reply().operationName(),
+                    swapper,
+                    now.operation().replace("\"", ""))
+                .detail("%s, and %s", String.join(", ", events), overwrite),
+            proof);
   }
 }

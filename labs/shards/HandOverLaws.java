@@ -1,6 +1,7 @@
 package shards;
 
 import static java.util.Objects.requireNonNull;
+import static paxoslab.lab.ViolationMessage.headline;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import shards.api.AppendArgs;
@@ -109,9 +109,7 @@ final class HandOverLaws {
   private final Set<String> swappedKeys = new HashSet<>();
 
   List<Law> all() {
-    return Stream.of(SameConfigurationLaw.law(), duplicateTable(), latestCopy(), formerOwner())
-        .map(Law::declaresFacts)
-        .toList();
+    return List.of(SameConfigurationLaw.law(), duplicateTable(), latestCopy(), formerOwner());
   }
 
   /** This invariant's handlers also record the clients' operations for the next two. */
@@ -254,13 +252,12 @@ final class HandOverLaws {
   private static void reportMissingTableRow(Moment now, int toGroup, AcknowledgedWrite write) {
     now.step("{p} hands over shard %d with no record of that operation", write.shard())
         .breaks(
-            "g%d handed over shard %d with an incomplete duplicate table: the copy for g%d has no record of %s, which %s had acknowledged."
-                .formatted(
-                    groupOf(now),
-                    write.shard(),
-                    toGroup,
-                    write.description(),
-                    write.moment().node()),
+            headline(
+                    "g%d handed over shard %d with an incomplete duplicate table",
+                    groupOf(now), write.shard())
+                .detail(
+                    "the copy for g%d has no record of %s, which %s had acknowledged",
+                    toGroup, write.description(), write.moment().node()),
             write.step());
   }
 
@@ -284,14 +281,13 @@ final class HandOverLaws {
     }
     now.step("{p} hands over shard %d without that write", write.shard())
         .breaks(
-            "%s handed over shard %d without an acknowledged write: it lacks %s, which %s had acknowledged%s.%s"
-                .formatted(
-                    now.node(),
-                    write.shard(),
-                    write.description(),
-                    write.moment().node(),
-                    timingText,
-                    describeEarlierHandOver(config, write.shard())),
+            headline(
+                    "%s handed over shard %d without an acknowledged write",
+                    now.node(), write.shard())
+                .detail(
+                    "it lacks %s, which %s had acknowledged%s",
+                    write.description(), write.moment().node(), timingText)
+                .sentence("%s", describeEarlierHandOver(config, write.shard())),
             proof);
   }
 
@@ -315,7 +311,7 @@ final class HandOverLaws {
     HandOver previous = lastHandOvers.get(shard);
     return previous == null || previous.config() != config
         ? ""
-        : " %s had handed over that shard before.".formatted(previous.giver());
+        : previous.giver() + " had handed over that shard before";
   }
 
   private Law formerOwner() {
@@ -371,8 +367,10 @@ final class HandOverLaws {
     if (arrivedAfterHandOver && !isMovingBack) {
       now.step("{p} serves that shard to {other}")
           .breaks(
-              "%s served shard %d, although %s had handed it over to g%d."
-                  .formatted(now.node(), shard, handOver.giver(), handOver.toGroup()),
+              headline("%s served shard %d", now.node(), shard)
+                  .clause(
+                      "although %s had handed it over to g%d",
+                      handOver.giver(), handOver.toGroup()),
               handOver.moment());
     }
   }

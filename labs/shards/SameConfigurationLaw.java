@@ -1,5 +1,7 @@
 package shards;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import shards.api.Change;
@@ -38,7 +40,9 @@ final class SameConfigurationLaw {
     now.mustStay(
         "configuration " + config.number(),
         config.owners(),
-        "{p} reports that the shards' owners in configuration %d are {new}, but an earlier reply said {old}."
-            .formatted(config.number()));
+        headline(
+                "{p} reports that the shards' owners in configuration %d are {new}",
+                config.number())
+            .clause("but an earlier reply said {old}"));
   }
 }

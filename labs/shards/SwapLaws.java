@@ -1,12 +1,14 @@
 package shards;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
+import paxoslab.lab.ViolationMessage;
 import shards.api.Config;
 import shards.api.FetchArgs;
 import shards.api.GetArgs;
@@ -52,9 +54,7 @@ final class SwapLaws {
   private final List<IncompleteHandOver> incompleteHandOvers = new ArrayList<>();
 
   List<Law> all() {
-    return Stream.of(AtomicSwapLaw.law(), SwapStatus.addTo(swapsMoveWithShard()))
-        .map(Law::declaresFacts)
-        .toList();
+    return List.of(AtomicSwapLaw.law(), SwapStatus.addTo(swapsMoveWithShard()));
   }
 
   private Law swapsMoveWithShard() {
@@ -111,20 +111,20 @@ final class SwapLaws {
       Moment now, GetArgs get, StoreReply reply, IncompleteHandOver handOver) {
     HalfDoneSwap halfDone = handOver.halfDone();
     SwapArgs swap = halfDone.swap();
-    String sentence =
-        "g%d handed over shard %d with no record of c%d's swap of %s and %s: g%d had acknowledged the commit for %s, but the shard was sent %s, and with that swap neither open nor finished. Then %s's get(%s) returned \"%s\"."
-            .formatted(
+    ViolationMessage message =
+        headline(
+                "g%d handed over shard %d with no record of c%d's swap of %s and %s",
                 HandOverLaws.groupOf(handOver.moment()),
                 handOver.shard().number(),
                 swap.clientId(),
                 swap.key(),
-                swap.other(),
+                swap.other())
+            .detail(
+                "g%d had acknowledged the commit for %s, but the shard was sent %s, and with that swap neither open nor finished",
                 HandOverLaws.groupOf(halfDone.moment()),
                 halfDone.committedKey(),
-                HandOverLaws.describeKey(handOver.shard(), halfDone.otherKey()),
-                now.other(),
-                get.key(),
-                reply.value());
-    handOver.moment().explains(now, sentence, halfDone.moment());
+                HandOverLaws.describeKey(handOver.shard(), halfDone.otherKey()))
+            .sentence("Then %s's get(%s) returned \"%s\"", now.other(), get.key(), reply.value());
+    handOver.moment().explains(now, message, halfDone.moment());
   }
 }

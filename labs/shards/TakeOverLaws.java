@@ -1,5 +1,7 @@
 package shards;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
+import paxoslab.lab.ViolationMessage;
 import shards.api.AppendArgs;
 import shards.api.Config;
 import shards.api.FetchArgs;
@@ -88,9 +91,7 @@ final class TakeOverLaws {
   private final Set<String> uncertainKeys = new HashSet<>();
 
   List<Law> all() {
-    return Stream.of(ShardStatus.addTo(wholeGroupServes()), keysArrive(), oldCopyIsIgnored())
-        .map(Law::declaresFacts)
-        .toList();
+    return List.of(ShardStatus.addTo(wholeGroupServes()), keysArrive(), oldCopyIsIgnored());
   }
 
   private Law wholeGroupServes() {
@@ -137,15 +138,12 @@ final class TakeOverLaws {
     Receipt first = receipts.get(0);
     String acknowledger = first.moment().node();
     if (!isInLog && !acknowledger.equals(now.node())) {
-      String sentence =
-          "%s acknowledged shard %d, but %s, in the same group, later rejected %s's %s."
-              .formatted(
-                  acknowledger,
-                  first.shard().number(),
-                  now.node(),
-                  now.other(),
-                  describeOperation(now));
-      first.moment().involves(now.node()).explains(now, sentence);
+      ViolationMessage message =
+          headline("%s acknowledged shard %d", acknowledger, first.shard().number())
+              .clause(
+                  "but %s, in the same group, later rejected %s's %s",
+                  now.node(), now.other(), describeOperation(now));
+      first.moment().involves(now.node()).explains(now, message);
     }
   }
 
@@ -216,16 +214,16 @@ final class TakeOverLaws {
   }
 
   private static void reportLostKey(Moment now, Receipt receipt, Shard.Entry lost) {
-    now.breaks(
-        "g%d handed over shard %d without a key that it had received: %s sent %s = \"%s\", and %s sent the shard on without %4$s."
-            .formatted(
-                receipt.give().to(),
-                receipt.shard().number(),
-                receipt.moment().other(),
-                lost.key(),
-                lost.value(),
-                now.node()),
-        receipt.moment());
+    String received =
+        "%s sent %s = \"%s\"".formatted(receipt.moment().other(), lost.key(), lost.value());
+    String sentOn = "%s sent the shard on without %s".formatted(now.node(), lost.key());
+    now.caption("%s", sentOn)
+        .breaks(
+            headline(
+                    "g%d handed over shard %d without a key that it had received",
+                    receipt.give().to(), receipt.shard().number())
+                .detail("%s, and %s", received, sentOn),
+            receipt.moment().caption("%s", received));
   }
 
   private void recordWrite(Moment now, Operation operation, StoreReply reply) {
@@ -260,10 +258,10 @@ final class TakeOverLaws {
           .moment()
           .explains(
               now,
-              "g%d acknowledged shard %d, but returned a value other than the one in that hand-over: %s sent it %s, and %s's get(%s) returned \"%s\"."
-                  .formatted(
-                      receipt.give().to(),
-                      receipt.shard().number(),
+              headline("g%d acknowledged shard %d", receipt.give().to(), receipt.shard().number())
+                  .clause("but returned a value other than the one in that hand-over")
+                  .detail(
+                      "%s sent it %s, and %s's get(%s) returned \"%s\"",
                       receipt.moment().other(),
                       HandOverLaws.describeKey(receipt.shard(), get.key()),
                       now.other(),
@@ -284,9 +282,10 @@ final class TakeOverLaws {
         && !uncertainKeys.contains(get.key())) {
       now.explains(
           now,
-          "Two groups served shard %d, and neither had acknowledged a hand-over of it: %s answered %s's %s, and then %s returned \"%s\" for %s's get(%s)."
-              .formatted(
-                  shard,
+          headline("Two groups served shard %d", shard)
+              .clause("and neither had acknowledged a hand-over of it")
+              .detail(
+                  "%s answered %s's %s, and then %s returned \"%s\" for %s's get(%s)",
                   lastWrite.node(),
                   lastWrite.other(),
                   describeOperation(lastWrite),
@@ -321,13 +320,16 @@ final class TakeOverLaws {
         last.moment()
             .explains(
                 now,
-                "g%d replied as if it had installed shard %d again: %s wrote to %s, g%1$d acknowledged the shard again, and %s's get(%4$s) returned \"%s\"."
-                    .formatted(
-                        last.give().to(),
-                        last.shard().number(),
+                headline(
+                        "g%d replied as if it had installed shard %d again",
+                        last.give().to(), last.shard().number())
+                    .detail(
+                        "%s wrote to %s, g%d acknowledged the shard again, and %s's get(%s) returned \"%s\"",
                         lastWrite.other(),
                         get.key(),
+                        last.give().to(),
                         now.other(),
+                        get.key(),
                         reply.value()),
                 lastWrite);
       }

@@ -2,6 +2,7 @@ package multipaxos.invariants;
 
 import static multipaxos.invariants.ProposalPhrases.describe;
 import static multipaxos.invariants.ProposalPhrases.diagramText;
+import static paxoslab.lab.ViolationMessage.headline;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,6 +18,7 @@ import multipaxos.api.Proposal;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
+import paxoslab.lab.ViolationMessage;
 
 /**
  * Checks that an acceptor keeps its promise, and that each promise reports its votes truthfully and
@@ -169,8 +171,10 @@ final class AcceptorLaws {
             .commands(diagramText(proposal.command()))
             .asks("Does {p} wait between comparing a ballot and updating its state?")
             .breaks(
-                "{p} accepted %s. While it handled that request, it promised ballot %d without reporting this proposal."
-                    .formatted(describe(proposal), promise.args().ballot()),
+                headline("{p} accepted %s", describe(proposal))
+                    .sentence(
+                        "While it handled that request, it promised ballot %d without reporting this proposal",
+                        promise.args().ballot()),
                 promise.moment());
         return;
       }
@@ -217,14 +221,15 @@ final class AcceptorLaws {
 
   private void reportInventedProposal(Moment now, Proposal reported) {
     Votes.Vote vote = votes.bindingVotes(now.node()).get(reported.slot());
-    String sentence =
-        "{p}'s promise reports %s, which no leader had proposed.".formatted(describe(reported));
+    ViolationMessage message =
+        headline("{p}'s promise reports %s", describe(reported))
+            .clause("which no leader had proposed");
     Moment step =
         now.step("{p} reports %s", describe(reported)).commands(diagramText(reported.command()));
     if (vote == null) {
-      step.breaksByItself(sentence);
+      step.breaksByItself(message);
     } else {
-      step.breaks("%s It had %s.".formatted(sentence, vote.action()), vote.moment());
+      step.breaks(message.sentence("It had %s", vote.action()), vote.moment());
     }
   }
 
@@ -240,8 +245,12 @@ final class AcceptorLaws {
         && now.follows(vote.moment())) {
       now.step("{p} accepts ballot %d", proposal.ballot())
           .breaks(
-              "{p} accepted ballot %d after it had accepted ballot %d. Both are for slot %d, and accepting a ballot also promises it."
-                  .formatted(proposal.ballot(), vote.proposal().ballot(), proposal.slot()),
+              headline(
+                      "{p} accepted ballot %d after it had accepted ballot %d",
+                      proposal.ballot(), vote.proposal().ballot())
+                  .sentence(
+                      "Both are for slot %d, and accepting a ballot also promises it",
+                      proposal.slot()),
               vote.moment());
     }
   }
@@ -267,8 +276,8 @@ final class AcceptorLaws {
         now.step("{p} promises ballot %d, and reports %s", args.ballot(), reportedInstead)
             .commands(diagramText(accepted.command()))
             .breaks(
-                "{p}'s promise reports %s, although it had %s."
-                    .formatted(reportedInstead, vote.action()),
+                headline("{p}'s promise reports %s", reportedInstead)
+                    .clause("although it had %s", vote.action()),
                 vote.moment());
         return;
       }

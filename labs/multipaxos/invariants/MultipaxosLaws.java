@@ -17,7 +17,6 @@ public final class MultipaxosLaws {
             new ProposerLaws(votes, promises).all(),
             new LearnerLaws(votes).all())
         .flatMap(List::stream)
-        .map(Law::declaresFacts)
         .toList();
   }
 }

@@ -1,5 +1,7 @@
 package multipaxos.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.Map;
 import java.util.TreeMap;
 import multipaxos.api.Snapshot;
@@ -7,6 +9,7 @@ import multipaxos.api.SubmitArgs;
 import multipaxos.api.SubmitReply;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Moment;
+import paxoslab.lab.ViolationMessage;
 
 /**
  * Compares the states in different servers' snapshots. Commands only append, so the state up to a
@@ -58,16 +61,16 @@ final class SnapshotStateComparison {
     if (reply.ok() && difference != null) {
       Saved first = difference.first();
       Saved second = difference.second();
-      String sentence =
-          "Two snapshots can't be states of one log: %s's up to slot %d, and %s's up to slot %d. Later, %s gave %s a wrong result."
-              .formatted(
+      ViolationMessage message =
+          headline("Two snapshots can't be states of one log")
+              .detail(
+                  "%s's up to slot %d, and %s's up to slot %d",
                   first.moment.node(),
                   first.snapshot.lastSlot(),
                   second.moment.node(),
-                  second.snapshot.lastSlot(),
-                  now.node(),
-                  now.other());
-      second.moment.explains(now, sentence, first.moment);
+                  second.snapshot.lastSlot())
+              .sentence("Later, %s gave %s a wrong result", now.node(), now.other());
+      second.moment.explains(now, message, first.moment);
     }
   }
 }

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,8 +95,12 @@ final class AfterSnapshotLaw {
           .entry(outdated.sentIndex())
           .shows("prevLogIndex")
           .breaks(
-              "%s sends %s prevLogIndex %d, although %2$s had acknowledged a snapshot that ends with entry %d."
-                  .formatted(now.node(), now.other(), outdated.leaderIndex(), outdated.sentIndex()),
+              headline(
+                      "%s sends %s prevLogIndex %d",
+                      now.node(), now.other(), outdated.leaderIndex())
+                  .clause(
+                      "although %s had acknowledged a snapshot that ends with entry %d",
+                      now.other(), outdated.sentIndex()),
               outdated
                   .arrival()
                   .cause(
@@ -144,12 +150,12 @@ final class AfterSnapshotLaw {
           .label("sends it again")
           .entry(acknowledgement.index())
           .breaks(
-              "%s sent %s the snapshot up to entry %d again, although it had received %2$s's acknowledgement %d ms earlier."
-                  .formatted(
-                      now.node(),
-                      now.other(),
-                      args.snapshot().lastIncludedIndex(),
-                      now.millisSince(arrival)),
+              headline(
+                      "%s sent %s the snapshot up to entry %d again",
+                      now.node(), now.other(), args.snapshot().lastIncludedIndex())
+                  .clause(
+                      "although it had received %s's acknowledgement %d ms earlier",
+                      now.other(), now.millisSince(arrival)),
               arrival
                   .cause(
                       "{other} acknowledges the snapshot, but {p} doesn't continue from entry %d",

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.HashMap;
 import java.util.Map;
 import paxoslab.lab.Law;
@@ -59,6 +61,7 @@ final class AppendOnlyLaw {
     now.mustStay(
         new Slot(now.node(), restartCounts.getOrDefault(now.node(), 0), term, place.index()),
         place,
-        "{p} reported two terms for one entry of its log: first {old}, then {new}.");
+        headline("{p} reported two terms for one entry of its log")
+            .detail("first {old}, then {new}"));
   }
 }

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +14,7 @@ import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
 import paxoslab.lab.ServerLogs.Place;
+import paxoslab.lab.ViolationMessage;
 import raft.api.EntriesArgs;
 import raft.api.Entry;
 import raft.api.WriteArgs;
@@ -61,7 +64,7 @@ final class AppliedEntryLaws {
   private record LaterEntries(Place clientEntry) implements Difference {}
 
   /** The event that made a server apply an uncommitted entry, and the report's sentence. */
-  private record Explanation(Moment cause, String sentence) {}
+  private record Explanation(Moment cause, ViolationMessage message) {}
 
   private final ServerLogs<List<Integer>> logs;
   private final SentEntries entries;
@@ -153,7 +156,7 @@ final class AppliedEntryLaws {
     if (firstDifference(now.node(), write, reply.text()) instanceof StaleEntry stale) {
       Explanation explanation = explainEarlyApply(now, stale.place());
       if (explanation != null) {
-        explanation.cause().explains(now, explanation.sentence(), entries.sendStep(stale.place()));
+        explanation.cause().explains(now, explanation.message(), entries.sendStep(stale.place()));
       }
     }
   }
@@ -288,8 +291,10 @@ final class AppliedEntryLaws {
         .at(".opId()", ".word()")
         .explains(
             now,
-            "%s's reply has \"%s\" more than once: entries %d and %d hold that one operation%s."
-                .formatted(now.node(), entry.word(), first.index(), duplicate.index(), betweenNote),
+            headline("%s's reply has \"%s\" more than once", now.node(), entry.word())
+                .detail(
+                    "entries %d and %d hold that one operation%s",
+                    first.index(), duplicate.index(), betweenNote),
             firstSent,
             operationBetween.map(entries::sendStep).orElse(firstSent),
             duplicateSent);
@@ -302,15 +307,14 @@ final class AppliedEntryLaws {
             "Does {p} still have that entry, what may remove it, and when does {p} not apply one?")
         .explains(
             now,
-            "%s's reply lacks %s: %s had sent it as entry %d, and the requests of term %d build on that entry.%s"
-                .formatted(
-                    now.node(),
-                    entries.shortName(place),
-                    entries.firstSend(place).node(),
-                    place.index(),
-                    leaderTerms.get(now.node()),
+            headline("%s's reply lacks %s", now.node(), entries.shortName(place))
+                .detail(
+                    "%s had sent it as entry %d, and the requests of term %d build on that entry",
+                    entries.firstSend(place).node(), place.index(), leaderTerms.getOrDefault(now.node(), 0))
+                .sentence(
+                    "%s",
                     now.crashedSince(entries.firstSend(place))
-                        ? " %s had crashed since that entry was sent.".formatted(now.node())
+                        ? now.node() + " had crashed since that entry was sent"
                         : ""),
             entries.sendStep(place));
   }
@@ -332,7 +336,7 @@ final class AppliedEntryLaws {
       explanation
           .cause()
           .breaks(
-              explanation.sentence(),
+              explanation.message(),
               entries.sendStep(applied),
               now.step("{p} replies to {other} as if that entry were committed"));
     }
@@ -397,19 +401,23 @@ final class AppliedEntryLaws {
             .at(".leaderCommit()");
     return new Explanation(
         cause,
-        "%s replied as if an uncommitted entry were committed: %s. %s had sent it commit index %d, in a message that ended with entry %d."
-            .formatted(
-                now.node(), entry, request.arrival().other(), commitIndex, request.lastIndex()));
+        headline("%s replied as if an uncommitted entry were committed", now.node())
+            .detail("%s", entry)
+            .sentence(
+                "%s had sent it commit index %d, in a message that ended with entry %d",
+                request.arrival().other(), commitIndex, request.lastIndex()));
   }
 
   private Explanation blameReply(Moment now, Place applied) {
     String crashNote =
         now.crashedSince(entries.firstSend(applied))
-            ? " It had crashed since that entry was sent."
+            ? "It had crashed since that entry was sent"
             : "";
     return new Explanation(
         now.commands(entries.command(applied)),
-        "%s replied as if an uncommitted entry were committed: %s. A later leader had sent it another entry for that index.%s"
-            .formatted(now.node(), entries.describe(applied), crashNote));
+        headline("%s replied as if an uncommitted entry were committed", now.node())
+            .detail("%s", entries.describe(applied))
+            .sentence("A later leader had sent it another entry for that index")
+            .sentence("%s", crashNote));
   }
 }

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -101,13 +103,13 @@ final class CommitLaws {
         .entry(kept.index())
         .commands(entries.command(kept), entries.command(replacement))
         .breaks(
-            "%s kept an entry that conflicts with its leader's: its disk has %s instead of %s. Then %1$s replied ok to %s's %s."
-                .formatted(
-                    now.node(),
-                    entries.describe(kept),
-                    entries.describe(replacement),
-                    now.other(),
-                    RaftPhrases.describeOperation(write)),
+            headline("%s kept an entry that conflicts with its leader's", now.node())
+                .detail(
+                    "its disk has %s instead of %s",
+                    entries.describe(kept), entries.describe(replacement))
+                .sentence(
+                    "Then %s replied ok to %s's %s",
+                    now.node(), now.other(), RaftPhrases.describeOperation(write)),
             replacementArrived,
             entries.sendStep(kept));
   }
@@ -154,8 +156,10 @@ final class CommitLaws {
         .commands(write.word())
         .at("new WriteReply")
         .breaks(
-            "%s replied ok to %s's %s, although its entry conflicts with a later leader's: the command is %s, and %1$s had received %s."
-                .formatted(now.node(), now.other(), operation, place, replacement),
+            headline("%s replied ok to %s's %s", now.node(), now.other(), operation)
+                .clause("although its entry conflicts with a later leader's")
+                .detail(
+                    "the command is %s, and %s had received %s", place, now.node(), replacement),
             sent.step("{p} sends %s's %s as entry %d", now.other(), operation, place.index()),
             replacementArrived.step("{p} gets %s from the later leader {other}", replacement));
   }
@@ -198,7 +202,7 @@ final class CommitLaws {
     String rivalNote =
         rival
             .map(place ->
-                " %s had sent a conflicting %s."
+                "%s had sent a conflicting %s"
                     .formatted(entries.firstSend(place).node(), entries.describe(place)))
             .orElse("");
     List<Moment> proof = acknowledgementSteps(now, leaderTerm, oldEntry);
@@ -213,8 +217,12 @@ final class CommitLaws {
         .entry(index)
         .commands(entries.command(oldEntry), rival.map(entries::command).orElse(""))
         .breaks(
-            "%s announced %s as committed, which is from an earlier term: it had no majority of acknowledgements for an entry of its own term %d.%s"
-                .formatted(now.node(), entries.shortName(oldEntry), leaderTerm, rivalNote),
+            headline("%s announced %s as committed", now.node(), entries.shortName(oldEntry))
+                .clause("which is from an earlier term")
+                .detail(
+                    "it had no majority of acknowledgements for an entry of its own term %d",
+                    leaderTerm)
+                .sentence("%s", rivalNote),
             proof.stream().filter(moment -> !now.crashedSince(moment)).toList());
   }
 
@@ -265,8 +273,12 @@ final class CommitLaws {
       } else if (earlier.entryTerm() != place.term() && earlier.leaderTerm() < args.term()) {
         now.step("In term %d, {p}'s request shows %s instead", args.term(), place)
             .breaks(
-                "%s contradicts a committed entry as the leader of term %d: its request shows %s, but an entry of term %d had been announced as committed at that index."
-                    .formatted(now.node(), args.term(), place, earlier.entryTerm()),
+                headline(
+                        "%s contradicts a committed entry as the leader of term %d",
+                        now.node(), args.term())
+                    .detail(
+                        "its request shows %s, but an entry of term %d had been announced as committed at that index",
+                        place, earlier.entryTerm()),
                 earlier
                     .moment()
                     .step(

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -90,8 +92,10 @@ final class DelayedEntryDiagnosis {
         .label("sends it %d ms later", waited)
         .asks("What does {p} wait for before it sends a new entry to the other servers?")
         .breaks(
-            "{p} is too slow with new entries: it sent the %s %d ms after it last received it, and each of the previous %d entries also waited over %d ms."
-                .formatted(latestWait.command(), waited, consecutiveDelays - 1, MAX_DELAY_MILLIS),
+            headline("{p} is too slow with new entries")
+                .detail(
+                    "it sent the %s %d ms after it last received it, and each of the previous %d entries also waited over %d ms",
+                    latestWait.command(), waited, consecutiveDelays - 1, MAX_DELAY_MILLIS),
             arrivalStep);
   }
 }

@@ -1,6 +1,7 @@
 package raft.invariants;
 
 import static java.util.Objects.requireNonNull;
+import static paxoslab.lab.ViolationMessage.headline;
 
 import java.util.HashMap;
 import java.util.HashSet;
@@ -161,8 +162,12 @@ final class DeniedVoteLaw {
     now.step("{p} still denies its vote in term %d", vote.term())
         .label("rejects again")
         .breaks(
-            "{p} rejected candidates in %d terms in which it had granted no vote: in term %d it rejected %s, %s."
-                .formatted(MIN_DENIED_TERMS, vote.term(), vote.candidateId(), describeLogs(vote)),
+            headline(
+                    "{p} rejected candidates in %d terms in which it had granted no vote",
+                    MIN_DENIED_TERMS)
+                .detail(
+                    "in term %d it rejected %s, %s",
+                    vote.term(), vote.candidateId(), describeLogs(vote)),
             voteStep,
             firstDenial);
   }
@@ -174,8 +179,8 @@ final class DeniedVoteLaw {
         .label("rejects a good candidate")
         .decidedAt(".lastLogIndex()", ".lastLogTerm()")
         .breaks(
-            "{p} rejected a candidate with an up-to-date log: it denied its vote to %s, %s."
-                .formatted(vote.candidateId(), describeLogs(vote)),
+            headline("{p} rejected a candidate with an up-to-date log")
+                .detail("it denied its vote to %s, %s", vote.candidateId(), describeLogs(vote)),
             now.sent()
                 .step(
                     "{p}'s RequestVote says that its log %s",

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
+import paxoslab.lab.ViolationMessage;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 
@@ -97,8 +100,10 @@ final class ElectedByMajorityLaw {
     } else if (!candidacies.containsKey(election) && heard != null) {
       now.step("{p} leads term %d without an election", term)
           .breaks(
-              "%s acted as the leader of term %d without holding an election: it had heard of that term from %s."
-                  .formatted(now.node(), term, heard.other()),
+              headline(
+                      "%s acted as the leader of term %d without holding an election",
+                      now.node(), term)
+                  .detail("it had heard of that term from %s", heard.other()),
               heard.step("{p} hears of term %d from {other}", term));
     } else {
       reportTooFewVotes(now, term, votes, voters.size());
@@ -110,9 +115,11 @@ final class ElectedByMajorityLaw {
         voters == 1
             ? "no other server's vote"
             : "votes from only %d of the other servers".formatted(voters - 1);
-    String summary =
-        "leads term %d without a majority: for that term, it had received %s"
-            .formatted(term, votesReceived);
+    ViolationMessage message =
+        headline("%s leads term %d without a majority", now.node(), term)
+            .detail(
+                "for that term, it had received %s, and a majority is %d, itself included",
+                votesReceived, now.majority());
     List<Moment> proof = new ArrayList<>();
     Moment candidacy = candidacies.get(List.of(now.node(), term));
     if (candidacy != null && !now.crashedSince(candidacy)) {
@@ -144,17 +151,12 @@ final class ElectedByMajorityLaw {
       proof.add(
           last.arrival().cause("{p} gets {other}'s late vote of term %d", last.term()).at(".ok()"));
       leaderStep.breaks(
-          "%s %s, and a majority is %d, itself included. It had just received a late vote for term %d."
-              .formatted(now.node(), summary, now.majority(), last.term()),
-          proof);
+          message.sentence("It had just received a late vote for term %d", last.term()), proof);
       return;
     }
     if (last != null && !last.ok()) {
       proof.add(last.arrival().cause("{p} gets a rejection from {other}"));
     }
-    leaderStep.breaks(
-        "%s %s, and a majority is %d, itself included."
-            .formatted(now.node(), summary, now.majority()),
-        proof);
+    leaderStep.breaks(message, proof);
   }
 }

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -10,6 +12,7 @@ import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
 import paxoslab.lab.ServerLogs.Held;
 import paxoslab.lab.ServerLogs.Place;
+import paxoslab.lab.ViolationMessage;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 import raft.api.VoteReply;
@@ -112,12 +115,12 @@ final class ElectionLaws {
     String firstAction = firstForItself ? "was a candidate" : "voted for " + first.candidate();
     String secondAction = secondForItself ? "was a candidate itself" : "voted for " + candidate;
     String when = crashedBetween ? "after a crash" : "then";
-    String sentence =
+    ViolationMessage message =
         firstForItself || secondForItself
-            ? "%s %s in term %d, and %s %s in the same term."
-                .formatted(voter, firstAction, term, when, secondAction)
-            : "%s voted twice in term %d: first for %s, and %s for %s."
-                .formatted(voter, term, first.candidate(), when, candidate);
+            ? headline("%s %s in term %d", voter, firstAction, term)
+                .clause("and %s %s in the same term", when, secondAction)
+            : headline("%s voted twice in term %d", voter, term)
+                .detail("first for %s, and %s for %s", first.candidate(), when, candidate);
 
     Moment firstStep =
         first
@@ -140,7 +143,7 @@ final class ElectionLaws {
               .decidedAt(".candidateId()")
               .label((firstForItself ? "votes for " : "also votes for ") + candidate);
     }
-    secondStep.involves(first.candidate(), candidate).breaks(sentence, firstStep);
+    secondStep.involves(first.candidate(), candidate).breaks(message, firstStep);
   }
 
   Law upToDate() {
@@ -170,11 +173,12 @@ final class ElectionLaws {
           .label("votes for the older log")
           .decidedAt(".lastLogIndex()", ".lastLogTerm()")
           .breaks(
-              "%s voted for a less up-to-date log: %s says that its log %s, but %1$s had %s."
-                  .formatted(
-                      now.node(),
+              headline("%s voted for a less up-to-date log", now.node())
+                  .detail(
+                      "%s says that its log %s, but %s had %s",
                       vote.candidateId(),
                       claim,
+                      now.node(),
                       RaftPhrases.describeKnownLog(voterLog)),
               RaftPhrases.knownLogStep(voterLog)
                   .label(RaftPhrases.knownLogLabel(voterLog, voterLog.last())),
@@ -196,6 +200,7 @@ final class ElectionLaws {
                     .mustStay(
                         args.term(),
                         now.node(),
-                        "Term " + args.term() + " has two leaders: first {old}, then {new}."));
+                        headline("Term %d has two leaders", args.term())
+                            .detail("first {old}, then {new}")));
   }
 }

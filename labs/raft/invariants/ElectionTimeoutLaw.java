@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -78,9 +80,10 @@ final class ElectionTimeoutLaw {
             .label("asks for votes after only %d ms", waited.toMillis())
             .involves(reset.moment().other())
             .breaks(
-                "%s asked for votes only %d ms after it had %s: it must wait at least %d ms."
-                    .formatted(
-                        now.node(), waited.toMillis(), reset.reason(), MIN_TIMEOUT.toMillis()),
+                headline(
+                        "%s asked for votes only %d ms after it had %s",
+                        now.node(), waited.toMillis(), reset.reason())
+                    .detail("it must wait at least %d ms", MIN_TIMEOUT.toMillis()),
                 reset
                     .moment()
                     .cause(

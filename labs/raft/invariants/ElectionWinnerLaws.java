@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -84,8 +86,8 @@ final class ElectionWinnerLaws {
     if (!id.equals(now.node())) {
       now.shows(field)
           .breaksByItself(
-              "%s sent \"%s\" as its %s: that field must hold its address, \"%s\"."
-                  .formatted(now.node(), id, field, now.node()));
+              headline("%s sent \"%s\" as its %s", now.node(), id, field)
+                  .detail("that field must hold its address, \"%s\"", now.node()));
     }
   }
 
@@ -191,8 +193,10 @@ final class ElectionWinnerLaws {
           .label("lacks its own yes")
           .asks("What makes {p} reject a vote request, and can that hold for its own?")
           .breaks(
-              "%s rejected its own vote request in term %d: with that vote it would have had a majority, but it sent no heartbeat."
-                  .formatted(decidingVote.node(), election.term),
+              headline(
+                      "%s rejected its own vote request in term %d",
+                      decidingVote.node(), election.term)
+                  .detail("with that vote it would have had a majority, but it sent no heartbeat"),
               proof);
       return;
     }
@@ -203,8 +207,11 @@ final class ElectionWinnerLaws {
         .label("has enough votes")
         .at(".ok()")
         .breaks(
-            "%s sent no heartbeat in term %d, although it had received enough votes: with its own vote, it had a majority for %d ms."
-                .formatted(decidingVote.node(), election.term, now.millisSince(decidingVote)),
+            headline("%s sent no heartbeat in term %d", decidingVote.node(), election.term)
+                .clause("although it had received enough votes")
+                .detail(
+                    "with its own vote, it had a majority for %d ms",
+                    now.millisSince(decidingVote)),
             requestStep);
   }
 
@@ -230,8 +237,9 @@ final class ElectionWinnerLaws {
       // It had followers, but fell silent after its heartbeat to itself.
       now.step("{p} starts an election again, although it knows of no later term")
           .breaks(
-              "%s started an election although it led term %d, and had heard of no later one. It had sent a heartbeat to itself."
-                  .formatted(now.node(), election.term),
+              headline("%s started an election although it led term %d", now.node(), election.term)
+                  .clause("and had heard of no later one")
+                  .sentence("It had sent a heartbeat to itself"),
               ownHeartbeat.step("{p} leads term %d, and sends itself a heartbeat", election.term));
     } else {
       checkWinnerLeads(now, election);

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,8 +105,11 @@ final class FollowsLeaderLaw {
         .label("rejects its leader")
         .decidedAt()
         .breaks(
-            "%s rejected AppendEntries from %s, the leader of term %d, although prevLogIndex was 0. %1$s had been a candidate in that term."
-                .formatted(now.node(), now.other(), term),
+            headline(
+                    "%s rejected AppendEntries from %s, the leader of term %d",
+                    now.node(), now.other(), term)
+                .clause("although prevLogIndex was 0")
+                .sentence("%s had been a candidate in that term", now.node()),
             candidacy.step("{p} asks for votes in term %d", term));
   }
 
@@ -114,7 +119,7 @@ final class FollowsLeaderLaw {
     Moment first = firstRejections.getOrDefault(reply.node(), reply);
     String repeatNote =
         reply.follows(first)
-            ? ". It had already rejected such a request at %d ms".formatted(first.time().toMillis())
+            ? "It had already rejected such a request at %d ms".formatted(first.time().toMillis())
             : "";
     reply
         .cause(
@@ -122,8 +127,9 @@ final class FollowsLeaderLaw {
         .label("rejects its leader")
         .decidedAt()
         .breaks(
-            "{p} rejected AppendEntries from %s, the leader of its term, although prevLogIndex was 0, which every log matches%s."
-                .formatted(reply.other(), repeatNote),
+            headline("{p} rejected AppendEntries from %s, the leader of its term", reply.other())
+                .clause("although prevLogIndex was 0, which every log matches")
+                .sentence("%s", repeatNote),
             proof);
   }
 }

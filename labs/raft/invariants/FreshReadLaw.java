@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -12,6 +14,7 @@ import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
 import paxoslab.lab.ServerLogs.Place;
+import paxoslab.lab.ViolationMessage;
 import raft.api.EntriesArgs;
 import raft.api.EntriesReply;
 import raft.api.WriteArgs;
@@ -182,9 +185,11 @@ final class FreshReadLaw {
   }
 
   private void reportNewLeader(StaleRead read, TermSeen ledTerm) {
-    String sentence =
-        "%s served a read that arrived before it had committed an entry of its own term %d: %s."
-            .formatted(read.reply().node(), ledTerm.term(), read.describe());
+    ViolationMessage message =
+        headline(
+                "%s served a read that arrived before it had committed an entry of its own term %d",
+                read.reply().node(), ledTerm.term())
+            .detail("%s", read.describe());
     Moment termStart =
         ledTerm
             .moment()
@@ -195,18 +200,19 @@ final class FreshReadLaw {
       replyStep
           .asks(
               "What must a new leader commit before it knows that it has applied every committed entry?")
-          .breaks(sentence, read.writeStep(), termStart);
+          .breaks(message, read.writeStep(), termStart);
     } else {
       // The server may have waited for the commit, so this counts only if its result proves wrong.
-      replyStep.explains(read.reply(), sentence, read.writeStep(), termStart);
+      replyStep.explains(read.reply(), message, read.writeStep(), termStart);
     }
   }
 
   private void reportDeposedLeader(StaleRead read, TermSeen ledTerm, TermSeen successor) {
     String server = read.reply().node();
-    String sentence =
-        "%s served a read without sending an entry for it, although its term %d was over: %s."
-            .formatted(server, ledTerm.term(), read.describe());
+    ViolationMessage message =
+        headline("%s served a read without sending an entry for it", server)
+            .clause("although its term %d was over", ledTerm.term())
+            .detail("%s", read.describe());
     Moment successorStep =
         firstRequests
             .getOrDefault(
@@ -217,7 +223,7 @@ final class FreshReadLaw {
     if (ignoredReply == null) {
       read.replyStep()
           .asks("How can {p} find out, before it replies, that it is still the leader?")
-          .breaks(sentence, read.writeStep(), successorStep);
+          .breaks(message, read.writeStep(), successorStep);
     } else {
       Moment ignoredStep =
           ignoredReply
@@ -227,7 +233,7 @@ final class FreshReadLaw {
       read.replyStep()
           .asks(
               "What does {p} do with the term of a reply, and which replies confirm that it is still the leader?")
-          .breaks(sentence, read.writeStep(), successorStep, ignoredStep);
+          .breaks(message, read.writeStep(), successorStep, ignoredStep);
     }
   }
 

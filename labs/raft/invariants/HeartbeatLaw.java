@@ -1,6 +1,7 @@
 package raft.invariants;
 
 import static java.util.Objects.requireNonNull;
+import static paxoslab.lab.ViolationMessage.headline;
 
 import java.util.Map;
 import java.util.Optional;
@@ -8,6 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
+import paxoslab.lab.ViolationMessage;
 import raft.api.EntriesArgs;
 import raft.api.VoteArgs;
 
@@ -50,7 +52,7 @@ final class HeartbeatLaw {
   }
 
   /** A follower started an election because its leader had sent it nothing. */
-  private record Silence(String sentence, Moment lastRequest, Moment election) {}
+  private record Silence(ViolationMessage message, Moment lastRequest, Moment election) {}
 
   /** The leaders that know of no later term. */
   private final Map<String, Leader> leaders = new TreeMap<>();
@@ -144,13 +146,15 @@ final class HeartbeatLaw {
   private static Silence describeSilence(
       Moment now, Moment lastRequest, int term, @Nullable String unresponsive) {
     long millis = now.millisSince(lastRequest);
-    String blockedNote =
-        unresponsive == null
-            ? ""
-            : ", and its last call to %s got no reply".formatted(unresponsive);
+    ViolationMessage message =
+        headline("%s sent %s no heartbeat for %d ms", lastRequest.node(), now.node(), millis);
+    if (unresponsive != null) {
+      message = message.clause("and its last call to %s got no reply", unresponsive);
+    }
     return new Silence(
-        "%s sent %s no heartbeat for %d ms%s. Then %2$s asked for votes, although %1$s led term %d."
-            .formatted(lastRequest.node(), now.node(), millis, blockedNote, term),
+        message.sentence(
+            "Then %s asked for votes, although %s led term %d",
+            now.node(), lastRequest.node(), term),
         lastRequest
             .cause(
                 "{p} leads term %d, and then sends %s no heartbeat for %d ms",
@@ -171,7 +175,7 @@ final class HeartbeatLaw {
       }
     }
     if (latestSilence != null && end.millisSince(latestSilence.election()) < RECENT_MILLIS) {
-      latestSilence.lastRequest().breaks(latestSilence.sentence(), latestSilence.election());
+      latestSilence.lastRequest().breaks(latestSilence.message(), latestSilence.election());
     }
   }
 
@@ -179,13 +183,12 @@ final class HeartbeatLaw {
     for (Moment request : leader.lastRequests.values()) {
       if (!request.isDown() && end.millisSince(request) > MAX_SILENCE_MILLIS) {
         request.breaksByItself(
-            "%s has sent %s no heartbeat for %d ms, although it went on sending as the leader of term %d.%s"
-                .formatted(
-                    request.node(),
-                    request.other(),
-                    end.millisSince(request),
-                    leader.term,
-                    leader.waitsFor(request.other()) ? " The last one got no reply." : ""));
+            headline(
+                    "%s has sent %s no heartbeat for %d ms",
+                    request.node(), request.other(), end.millisSince(request))
+                .clause("although it went on sending as the leader of term %d", leader.term)
+                .sentence(
+                    "%s", leader.waitsFor(request.other()) ? "The last one got no reply" : ""));
       }
     }
   }

@@ -1,6 +1,7 @@
 package raft.invariants;
 
 import static java.util.Objects.requireNonNull;
+import static paxoslab.lab.ViolationMessage.headline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -248,8 +249,9 @@ final class IdleLeaderDiagnosis {
     request
         .step("{p} still sends no entry for that command")
         .breaks(
-            "%s sends no entry for %s, although it leads term %d: %s."
-                .formatted(request.node(), pending.describe(), term, reason),
+            headline("%s sends no entry for %s", request.node(), pending.describe())
+                .clause("although it leads term %d", term)
+                .detail("%s", reason),
             pending.first().cause("{p} gets %s", pending.describe()).at("new Entry"));
   }
 
@@ -260,8 +262,8 @@ final class IdleLeaderDiagnosis {
         .asks(
             "What does {p} do with a committed entry, and what does its handler wait for before it replies ok?")
         .breaks(
-            "%s doesn't reply ok to %s, although it has announced that command's entry %d as committed."
-                .formatted(request.node(), pending.describe(), index),
+            headline("%s doesn't reply ok to %s", request.node(), pending.describe())
+                .clause("although it has announced that command's entry %d as committed", index),
             sent.step("{p} sends %s as entry %d", pending.describe(), index),
             pending.last().cause("{other} retries"));
   }
@@ -280,8 +282,11 @@ final class IdleLeaderDiagnosis {
         .asks(
             "Whose copies of an entry does {p} count, and what makes it advance its commit index?")
         .breaks(
-            "%s doesn't announce entry %d as committed, although the entry is from its current term, and %d of the other servers acknowledged it: a majority is %d, itself included."
-                .formatted(request.node(), index, replies.size(), request.majority()),
+            headline("%s doesn't announce entry %d as committed", request.node(), index)
+                .clause(
+                    "although the entry is from its current term, and %d of the other servers acknowledged it",
+                    replies.size())
+                .detail("a majority is %d, itself included", request.majority()),
             proof);
   }
 
@@ -291,8 +296,11 @@ final class IdleLeaderDiagnosis {
         .step("{p} leads term %d, and can commit nothing without an entry of that term", term)
         .shows("term")
         .breaks(
-            "%s has %s as entry %d of term %d, but sends no entry of its own term %d: without such an entry it can commit nothing."
-                .formatted(request.node(), pending.describe(), entry.index(), entry.term(), term),
+            headline(
+                    "%s has %s as entry %d of term %d",
+                    request.node(), pending.describe(), entry.index(), entry.term())
+                .clause("but sends no entry of its own term %d", term)
+                .detail("without such an entry it can commit nothing"),
             sent.step("{p} sends %s as %s", pending.describe(), entry));
   }
 
@@ -323,9 +331,10 @@ final class IdleLeaderDiagnosis {
         .asks(
             "What does {p} do with a follower's nextIndex when that follower rejects AppendEntries?")
         .breaks(
-            "%s doesn't retry from an earlier entry for %s: %2$s has been rejecting AppendEntries for %d ms, and in that time no request had a prevLogIndex below %d."
-                .formatted(
-                    last.node(), last.other(), last.millisSince(streak.first()), streak.index()),
+            headline("%s doesn't retry from an earlier entry for %s", last.node(), last.other())
+                .detail(
+                    "%s has been rejecting AppendEntries for %d ms, and in that time no request had a prevLogIndex below %d",
+                    last.other(), last.millisSince(streak.first()), streak.index()),
             streak
                 .first()
                 .cause(
@@ -341,8 +350,10 @@ final class IdleLeaderDiagnosis {
     last.sent()
         .step("{p} still sends {other} messages without that entry")
         .breaks(
-            "%s hasn't sent %s entry %d for %d ms, although %2$s has acknowledged all earlier entries."
-                .formatted(last.node(), last.other(), nextIndex, millis),
+            headline(
+                    "%s hasn't sent %s entry %d for %d ms",
+                    last.node(), last.other(), nextIndex, millis)
+                .clause("although %s has acknowledged all earlier entries", last.other()),
             nextEntryShown.step("{p} has entry %d", nextIndex));
   }
 }

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -131,15 +133,16 @@ final class KeepsEntriesLaw {
       LogMatchingLaw.tagDecreasingTerms(now)
           .step("{p}'s RequestVote says that its log %s", claim)
           .breaks(
-              "%s's RequestVote says that its log %s, although it had %s: terms never decrease along a log."
-                  .formatted(now.node(), claim, RaftPhrases.describeKnownLog(knownLog)),
+              headline("%s's RequestVote says that its log %s", now.node(), claim)
+                  .clause("although it had %s", RaftPhrases.describeKnownLog(knownLog))
+                  .detail("terms never decrease along a log"),
               RaftPhrases.knownLogStep(knownLog));
     } else if (entries.isOnDisk(now, knownLog.last()) && !now.crashedSince(knownLog.since())) {
       // The server still has the entry, and only describes its log wrongly.
       now.step("{p}'s RequestVote says that its log %s", claim)
           .breaks(
-              "%s's RequestVote says that its log %s, although it has %s on its disk."
-                  .formatted(now.node(), claim, knownLog.last()),
+              headline("%s's RequestVote says that its log %s", now.node(), claim)
+                  .clause("although it has %s on its disk", knownLog.last()),
               RaftPhrases.knownLogStep(knownLog));
     } else {
       reportMissingEntry(
@@ -175,8 +178,10 @@ final class KeepsEntriesLaw {
         .entry(index)
         .commands(entries.command(conflict.onDisk()), entries.command(conflict.fromLeader()))
         .breaks(
-            "%s's disk has an entry that conflicts with its leader's: %s instead of %s, although %1$s had %s."
-                .formatted(now.node(), onDisk, fromLeader, RaftPhrases.describeKnownLog(knownLog)),
+            headline("%s's disk has an entry that conflicts with its leader's", now.node())
+                .detail(
+                    "%s instead of %s, although %s had %s",
+                    onDisk, fromLeader, now.node(), RaftPhrases.describeKnownLog(knownLog)),
             RaftPhrases.knownLogStep(knownLog)
                 .label(RaftPhrases.knownLogLabel(knownLog, "entry " + index)));
   }
@@ -200,9 +205,11 @@ final class KeepsEntriesLaw {
         .asks(
             "What does {p} do with the entries of its log that follow the last entry of an AppendEntries request?")
         .breaks(
-            "%s acts as if it lacked %s after %s arrived: %s. %1$s had %s, and then rejected a request that needs the entry."
-                .formatted(
-                    now.node(), entryName, message, reason, RaftPhrases.describeKnownLog(knownLog)),
+            headline("%s acts as if it lacked %s after %s arrived", now.node(), entryName, message)
+                .detail("%s", reason)
+                .sentence(
+                    "%s had %s, and then rejected a request that needs the entry",
+                    now.node(), RaftPhrases.describeKnownLog(knownLog)),
             hadEntryStep(knownLog, entryName),
             now.entry(missing.index())
                 .commands(entries.command(missing))
@@ -223,9 +230,10 @@ final class KeepsEntriesLaw {
         .commands(entries.command(missing))
         .label("seems to lack %s", entryName)
         .breaks(
-            "%s acts as if it lacked %s: %1$s had %s, but %s %s."
-                .formatted(
-                    now.node(), entryName, RaftPhrases.describeKnownLog(knownLog), when, action),
+            headline("%s acts as if it lacked %s", now.node(), entryName)
+                .detail(
+                    "%s had %s, but %s %s",
+                    now.node(), RaftPhrases.describeKnownLog(knownLog), when, action),
             proofOfMissingEntry(now, knownLog, missing));
   }
 

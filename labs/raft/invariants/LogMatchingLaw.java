@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs.Place;
@@ -54,9 +56,10 @@ final class LogMatchingLaw {
           .bug("impossible-previous")
           .asks("Do prevLogIndex and prevLogTerm describe the same entry of {p}'s log?")
           .isImpossible(
-              ("%s's AppendEntries names a previous entry that can't exist: prevLogIndex is %d and"
-                      + " prevLogTerm %d, but an entry's term is from 1 to the leader's %d.")
-                  .formatted(now.node(), args.prevLogIndex(), args.prevLogTerm(), args.term()));
+              headline("%s's AppendEntries names a previous entry that can't exist", now.node())
+                  .detail(
+                      "prevLogIndex is %d and prevLogTerm %d, but an entry's term is from 1 to the leader's %d",
+                      args.prevLogIndex(), args.prevLogTerm(), args.term()));
     }
   }
 
@@ -68,15 +71,17 @@ final class LogMatchingLaw {
       if (entry.term() < previousTerm && index > args.prevLogIndex() + 1) {
         tagDecreasingTerms(now)
             .breaksByItself(
-                "%s sent %s after %s, but terms never decrease along a log."
-                    .formatted(now.node(), place, new Place(index - 1, previousTerm)));
+                headline(
+                        "%s sent %s after %s",
+                        now.node(), place, new Place(index - 1, previousTerm))
+                    .clause("but terms never decrease along a log"));
       }
       now.step("{p} sends %s", new LazyDescription(place, entry))
           .commands(entry.word())
           .mustStay(
               place,
               new LinkedEntry(place, entry, previousTerm),
-              "{p} sent {new}, but a leader had sent {old}.");
+              headline("{p} sent {new}").clause("but a leader had sent {old}"));
       previousTerm = entry.term();
     }
   }

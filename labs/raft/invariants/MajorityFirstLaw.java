@@ -1,6 +1,7 @@
 package raft.invariants;
 
 import static java.util.Objects.requireNonNull;
+import static paxoslab.lab.ViolationMessage.headline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -120,8 +121,8 @@ final class MajorityFirstLaw {
       now.asks(
               "What makes {p} treat this operation as executed, and when does it send a new entry?")
           .breaksByItself(
-              "%s %s too early: it had sent no entry with that clientId and opId."
-                  .formatted(now.node(), action));
+              headline("%s %s too early", now.node(), action)
+                  .detail("it had sent no entry with that clientId and opId"));
     }
   }
 
@@ -147,8 +148,8 @@ final class MajorityFirstLaw {
           .label("%s too early", verb)
           .asks("How does {p} learn which entries are committed?")
           .breaks(
-              "%s %s too early: no leader had received a majority of acknowledgements for %s."
-                  .formatted(server, action, place),
+              headline("%s %s too early", server, action)
+                  .detail("no leader had received a majority of acknowledgements for %s", place),
               proof);
       return;
     }
@@ -178,14 +179,10 @@ final class MajorityFirstLaw {
         .label("%s too early", verb)
         .entry(index)
         .breaks(
-            "%s %s too early: %s, it had received %s. A majority is %d servers, itself included.%s"
-                .formatted(
-                    server,
-                    action,
-                    when,
-                    received,
-                    now.majority(),
-                    miscount.map(found -> " " + found.sentence() + ".").orElse("")),
+            headline("%s %s too early", server, action)
+                .detail("%s, it had received %s", when, received)
+                .sentence("A majority is %d servers, itself included", now.majority())
+                .sentence("%s", miscount.map(MatchIndexDiagnosis.Miscount::sentence).orElse("")),
             proof);
   }
 }

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -126,7 +128,11 @@ final class MatchIndexDiagnosis {
                 vote.term(), formatEntryCount(vote.lastLogIndex()))
             .label("reported only %s", formatEntryCount(vote.lastLogIndex()));
     lateReplyStep(received)
-        .explains(now, describeLateReply(received) + ".", requestStep, electionStep);
+        .explains(
+            now,
+            headline("%s", describeLateReply(received)).detail("%s", describeLateContent(received)),
+            requestStep,
+            electionStep);
   }
 
   private static Moment lateReplyStep(ReceivedReply late) {
@@ -138,13 +144,14 @@ final class MatchIndexDiagnosis {
   }
 
   private static String describeLateReply(ReceivedReply received) {
-    return "%s got a late reply for term %d after its election for term %d had begun: %s acknowledged %s of the earlier log"
+    return "%s got a late reply for term %d after its election for term %d had begun"
         .formatted(
-            received.arrival().node(),
-            received.args().term(),
-            received.latestElectionTerm(),
-            received.arrival().other(),
-            formatEntryCount(received.lastIndex()));
+            received.arrival().node(), received.args().term(), received.latestElectionTerm());
+  }
+
+  private static String describeLateContent(ReceivedReply received) {
+    return "%s acknowledged %s of the earlier log"
+        .formatted(received.arrival().other(), formatEntryCount(received.lastIndex()));
   }
 
   /** The other servers that have acknowledged an entry to a leader in its term. */
@@ -188,8 +195,8 @@ final class MatchIndexDiagnosis {
     List<ReceivedReply> late =
         filter(oldAcknowledgements, received -> received.latestElectionTerm() == term);
     if (completesMajority(late, missing)) {
-      return Optional.of(
-          new Miscount(describeLateReply(last(late)), List.of(lateReplyStep(last(late)))));
+      String sentence = describeLateReply(last(late)) + ": " + describeLateContent(last(late));
+      return Optional.of(new Miscount(sentence, List.of(lateReplyStep(last(late)))));
     }
 
     // It may still count acknowledgements that arrived before its election.

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,8 +63,8 @@ final class NextIndexDiagnosis {
 
   private static void reportNegativeIndex(Moment now, EntriesArgs args) {
     now.breaksByItself(
-        "{p} sent %s prevLogIndex %d, which no log matches."
-            .formatted(now.other(), args.prevLogIndex()));
+        headline("{p} sent %s prevLogIndex %d", now.other(), args.prevLogIndex())
+            .clause("which no log matches"));
   }
 
   /**
@@ -82,8 +84,10 @@ final class NextIndexDiagnosis {
               .label("rejected again")
               .explains(
                   now,
-                  "%s got %d rejections in a row from %s, and prevLogIndex %d was rejected more than once."
-                      .formatted(now.node(), rejections.size(), now.other(), rejectedIndex),
+                  headline(
+                          "%s got %d rejections in a row from %s",
+                          now.node(), rejections.size(), now.other())
+                      .clause("and prevLogIndex %d was rejected more than once", rejectedIndex),
                   earlier
                       .arrival()
                       .step("{other} rejects prevLogIndex %d", rejectedIndex)

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
+import paxoslab.lab.ViolationMessage;
 import raft.api.EntriesArgs;
 import raft.api.EntriesReply;
 import raft.api.VoteArgs;
@@ -229,7 +232,7 @@ final class OverdueElectionLaw {
       String context =
           mayLackCandidateTimer(timer)
               ? describeCandidacy(timer)
-              : "Meanwhile it rejected requests, most recently %s's %s."
+              : "Meanwhile it rejected requests, most recently %s's %s"
                   .formatted(now.other(), requestName);
       timer.pendingReport = prepareReport(now, timer.possibleReset, timer.firstRejection, context);
     }
@@ -243,7 +246,7 @@ final class OverdueElectionLaw {
   private static Runnable prepareReport(
       Moment now, Moment reset, Moment firstRejection, String context) {
     long millis = now.millisSince(reset);
-    String sentence = describeWait(now.node(), millis) + " " + context;
+    ViolationMessage message = describeWait(now.node(), millis).sentence("%s", context);
     List<Moment> proof =
         List.of(
             reset
@@ -257,7 +260,7 @@ final class OverdueElectionLaw {
                 "For %d ms, {p} has neither heard from a current leader nor requested a vote",
                 millis)
             .label("still waits after %d ms", millis);
-    return () -> overdue.breaks(sentence, proof);
+    return () -> overdue.breaks(message, proof);
   }
 
   private void explainStall(Moment end, Timer timer) {
@@ -283,33 +286,33 @@ final class OverdueElectionLaw {
     lastRequest
         .step("%d ms later, {p} still asks for votes in that term", millis)
         .breaks(
-            "%s still asks for votes in term %d after %d ms: each election needs a new term."
-                .formatted(start.node(), term, millis),
+            headline("%s still asks for votes in term %d after %d ms", start.node(), term, millis)
+                .detail("each election needs a new term"),
             start.step("{p} asks for votes in term %d", term));
   }
 
   private void reportNoElection(Moment silentSince, long millis, Timer timer) {
-    String sentence = describeWait(silentSince.node(), millis);
+    ViolationMessage message = describeWait(silentSince.node(), millis);
     // Only rejections less than a timeout apart can keep a timer from expiring.
     if (timer.deniedVotes * MAX_TIMEOUT_MILLIS > millis) {
-      sentence += " Meanwhile it denied votes.";
+      message = message.sentence("Meanwhile it denied votes");
     } else if (mayLackCandidateTimer(timer)) {
-      sentence += " " + describeCandidacy(timer);
+      message = message.sentence("%s", describeCandidacy(timer));
     } else if (timer.ledTerm > 0) {
-      sentence += " It had led term %d.".formatted(timer.ledTerm);
+      message = message.sentence("It had led term %d", timer.ledTerm);
     }
     silentSince
         .step("After this, {p} requests no vote for %d ms", millis)
         .label("then requests no vote")
-        .breaksByItself(sentence);
+        .breaksByItself(message);
   }
 
-  private static String describeWait(String server, long millis) {
-    return "%s requested no vote for %d ms, although it heard from no current leader in that time."
-        .formatted(server, millis);
+  private static ViolationMessage describeWait(String server, long millis) {
+    return headline("%s requested no vote for %d ms", server, millis)
+        .clause("although it heard from no current leader in that time");
   }
 
   private static String describeCandidacy(Timer timer) {
-    return "It had been a candidate in term %d.".formatted(timer.candidateTerm);
+    return "It had been a candidate in term %d".formatted(timer.candidateTerm);
   }
 }

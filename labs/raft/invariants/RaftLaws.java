@@ -81,9 +81,7 @@ public final class RaftLaws {
             SnapshotArgs.class,
             SnapshotLaws::asHeartbeat,
             (args, reply) -> new EntriesReply(reply.term(), reply.term() == args.term())));
-    return Stream.concat(SnapshotLaws.all(logs, entries).stream(), laws.stream())
-        .map(Law::declaresFacts)
-        .toList();
+    return Stream.concat(SnapshotLaws.all(logs, entries).stream(), laws.stream()).toList();
   }
 
   /** The part of the leader's log that a message shows. */

@@ -1,6 +1,7 @@
 package raft.invariants;
 
 import static java.util.Objects.requireNonNull;
+import static paxoslab.lab.ViolationMessage.headline;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -145,8 +146,10 @@ final class RandomTimeoutLaw {
         .label("with %s again", other)
         .at(".random()", "Millis()")
         .breaks(
-            "%s and %s keep starting elections together: they asked for votes within %d ms of each other in %d terms in a row."
-                .formatted(now.node(), other, TOLERANCE_MILLIS, MIN_SPLIT_TERMS),
+            headline("%s and %s keep starting elections together", now.node(), other)
+                .detail(
+                    "they asked for votes within %d ms of each other in %d terms in a row",
+                    TOLERANCE_MILLIS, MIN_SPLIT_TERMS),
             proof);
   }
 
@@ -183,8 +186,8 @@ final class RandomTimeoutLaw {
           .label("after %d ms again", waited)
           .at(".random()", "Millis()")
           .breaks(
-              "%s's wait before an election doesn't vary: it was about %d ms in each of %d elections."
-                  .formatted(now.node(), waited, MIN_EQUAL_WAITS),
+              headline("%s's wait before an election doesn't vary", now.node())
+                  .detail("it was about %d ms in each of %d elections", waited, MIN_EQUAL_WAITS),
               serverWaits.subList(MIN_EQUAL_WAITS - ELECTIONS_SHOWN, MIN_EQUAL_WAITS - 1).stream()
                   .map(wait ->
                       wait.election()

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -83,13 +85,13 @@ final class RenumberedRetryLaw {
         .commands(renumbered.first().write().word())
         .at("new WriteArgs")
         .breaks(
-            "%s sent the %s with two opIds: first %d, then %d, and got no ok in between. Later, a reply of %s had that string more than once."
-                .formatted(
-                    retry.node(),
-                    RaftPhrases.describeOperation(renumbered.first().write()),
-                    renumbered.first().write().opId(),
-                    renumbered.retry().write().opId(),
-                    reply.node()),
+            headline(
+                    "%s sent the %s with two opIds",
+                    retry.node(), RaftPhrases.describeOperation(renumbered.first().write()))
+                .detail(
+                    "first %d, then %d, and got no ok in between",
+                    renumbered.first().write().opId(), renumbered.retry().write().opId())
+                .sentence("Later, a reply of %s had that string more than once", reply.node()),
             renumbered
                 .first()
                 .moment()

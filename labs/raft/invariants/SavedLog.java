@@ -48,11 +48,11 @@ record SavedLog(int snapshotIndex, List<Entry> log, Moment lastWrite) {
         .label("last change to saved entries");
   }
 
-  /** A sentence on the disk's contents, to append to a report. */
+  /** A sentence on the disk's contents, without a full stop. */
   String sentence() {
     String count = MatchIndexDiagnosis.formatEntryCount(log.size());
     return snapshotIndex == 0
-        ? " Its disk has %s.".formatted(count)
-        : " Its disk has %s and a snapshot up to entry %d.".formatted(count, snapshotIndex);
+        ? "Its disk has %s".formatted(count)
+        : "Its disk has %s and a snapshot up to entry %d".formatted(count, snapshotIndex);
   }
 }

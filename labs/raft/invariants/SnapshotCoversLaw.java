@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -101,8 +103,10 @@ final class SnapshotCoversLaw {
           .asks(
               "What makes {p} accept AppendEntries, and does that hold if its snapshot covers the previous entry?")
           .breaks(
-              "%s rejected prevLogIndex %d, although the snapshot on its disk covers all entries up to %d."
-                  .formatted(now.node(), args.prevLogIndex(), saved.last().index()),
+              headline("%s rejected prevLogIndex %d", now.node(), args.prevLogIndex())
+                  .clause(
+                      "although the snapshot on its disk covers all entries up to %d",
+                      saved.last().index()),
               saved.step());
     }
   }
@@ -141,8 +145,8 @@ final class SnapshotCoversLaw {
         .entry(claimedEnd.index())
         .at("new VoteArgs")
         .breaks(
-            "%s's RequestVote says that its log ends with %s, although the snapshot on its disk ends with %s."
-                .formatted(now.node(), claimedEnd, saved.last()),
+            headline("%s's RequestVote says that its log ends with %s", now.node(), claimedEnd)
+                .clause("although the snapshot on its disk ends with %s", saved.last()),
             Stream.concat(Stream.of(saved.step()), write.stream()).toList());
   }
 
@@ -156,8 +160,10 @@ final class SnapshotCoversLaw {
           .entry(args.prevLogIndex())
           .at("new EntriesArgs")
           .breaks(
-              "%s said that entry %d has the term %d, although the snapshot on its disk ends with %s."
-                  .formatted(now.node(), args.prevLogIndex(), args.prevLogTerm(), saved.last()),
+              headline(
+                      "%s said that entry %d has the term %d",
+                      now.node(), args.prevLogIndex(), args.prevLogTerm())
+                  .clause("although the snapshot on its disk ends with %s", saved.last()),
               saved.step());
     }
   }

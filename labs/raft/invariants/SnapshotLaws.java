@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +14,7 @@ import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
 import paxoslab.lab.ServerLogs.Held;
 import paxoslab.lab.ServerLogs.Place;
+import paxoslab.lab.ViolationMessage;
 import raft.api.EntriesArgs;
 import raft.api.EntriesReply;
 import raft.api.Entry;
@@ -40,9 +43,6 @@ final class SnapshotLaws {
       return since.step("{p}'s disk has a snapshot that ends with %s", last);
     }
   }
-
-  private static final String ENTRIES_DELETED_FORMAT =
-      "%s's disk has no entry after its snapshot up to entry %d, although it acknowledged the entries up to %d.";
 
   private final ServerLogs<List<Integer>> logs;
 
@@ -145,8 +145,10 @@ final class SnapshotLaws {
           .entry(uncommitted)
           .at("new Snapshot")
           .breaks(
-              "%s created a snapshot up to entry %d, although no leader had the acknowledgements to commit entry %d."
-                  .formatted(now.node(), last.index(), uncommitted),
+              headline("%s created a snapshot up to entry %d", now.node(), last.index())
+                  .clause(
+                      "although no leader had the acknowledgements to commit entry %d",
+                      uncommitted),
               logs.evidence(last.term(), last.index()));
     }
   }
@@ -169,20 +171,23 @@ final class SnapshotLaws {
     if (previous == null || snapshotOnDisk(now).lastIncludedIndex() >= previous.last().index()) {
       return;
     }
-    String sentence =
-        "{p} went back to an older snapshot: {p} had a snapshot up to entry %d, "
-            .formatted(previous.last().index());
+    ViolationMessage message = headline("{p} went back to an older snapshot");
+    String before = "{p} had a snapshot up to entry " + previous.last().index();
     Moment arrival = arrivals.get(List.of(now.node(), lastEntry(snapshot)));
     if (arrival != null && arrival.follows(previous.since())) {
-      sentence += "and replaced it with a stale snapshot up to %d.";
+
       now.cause("{p} gets a stale snapshot up to entry %d, and installs it", index)
           .label("goes back to entry %d", index)
           .entry(index)
           .at(".lastIncludedIndex()")
-          .breaks(sentence.formatted(index), previous.step(), arrival);
+          .breaks(
+              message.detail("%s, and replaced it with a stale snapshot up to %d", before, index),
+              previous.step(),
+              arrival);
     } else {
       now.breaks(
-          sentence + "and then wrote a snapshot up to entry " + index + ".", previous.since());
+          message.detail("%s, and then wrote a snapshot up to entry %d", before, index),
+          previous.since());
     }
   }
 
@@ -204,8 +209,10 @@ final class SnapshotLaws {
           .label("not on its disk")
           .involves(now.other())
           .breaksByItself(
-              "%s acknowledged %s's snapshot up to entry %d, but its disk doesn't hold that Snapshot."
-                  .formatted(now.node(), now.other(), last.index()));
+              headline(
+                      "%s acknowledged %s's snapshot up to entry %d",
+                      now.node(), now.other(), last.index())
+                  .clause("but its disk doesn't hold that Snapshot"));
     }
   }
 
@@ -291,7 +298,10 @@ final class SnapshotLaws {
         .entry(acknowledgedIndex)
         .at(".clear()")
         .breaks(
-            ENTRIES_DELETED_FORMAT.formatted(deletion.node(), snapshotIndex, acknowledgedIndex),
+            headline(
+                    "%s's disk has no entry after its snapshot up to entry %d",
+                    deletion.node(), snapshotIndex)
+                .clause("although it acknowledged the entries up to %d", acknowledgedIndex),
             acknowledgement
                 .step("{p} acknowledges the entries up to %d", acknowledgedIndex)
                 .label("confirms entry %d", acknowledgedIndex));

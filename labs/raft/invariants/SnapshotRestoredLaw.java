@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.HashMap;
 import java.util.Map;
 import paxoslab.lab.Law;
@@ -85,9 +87,11 @@ final class SnapshotRestoredLaw {
   private static void reportOtherResult(Moment now, WriteArgs write, LoadedSnapshot loaded) {
     now.step("{p} answered {other} with a different result")
         .breaks(
-            "{p}'s reply contradicts its snapshot: %s %s. That snapshot records %s's %s as executed, but %1$s didn't return the recorded result."
-                .formatted(
-                    now.node(), loaded.action(), now.other(), RaftPhrases.describeOperation(write)),
+            headline("{p}'s reply contradicts its snapshot")
+                .detail("%s %s", now.node(), loaded.action())
+                .sentence(
+                    "That snapshot records %s's %s as executed, but %s didn't return the recorded result",
+                    now.other(), RaftPhrases.describeOperation(write), now.node()),
             loaded
                 .moment()
                 .cause(
@@ -106,8 +110,11 @@ final class SnapshotRestoredLaw {
     String resultExcerpt = SnapshotStateLaw.quoteAtDifference(result, savedState);
     now.step("{p} answered {other} with %s", resultExcerpt)
         .breaks(
-            "{p}'s reply contradicts its snapshot: %s %s. That snapshot's state is %s, but %1$s then answered %s with %s."
-                .formatted(now.node(), loaded.action(), savedExcerpt, now.other(), resultExcerpt),
+            headline("{p}'s reply contradicts its snapshot")
+                .detail("%s %s", now.node(), loaded.action())
+                .sentence(
+                    "That snapshot's state is %s, but %s then answered %s with %s",
+                    savedExcerpt, now.node(), now.other(), resultExcerpt),
             loaded
                 .moment()
                 .step("{p} %s; the snapshot's state is %s", loaded.action(), savedExcerpt)

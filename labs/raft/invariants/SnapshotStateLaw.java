@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -301,12 +303,10 @@ final class SnapshotStateLaw {
         .shows("term")
         .at("new Snapshot")
         .breaks(
-            "%s created a snapshot up to entry %d with the term %d, but that entry has the term %d."
-                .formatted(
-                    now.node(),
-                    snapshot.lastIncludedIndex(),
-                    snapshot.lastIncludedTerm(),
-                    last.term()),
+            headline(
+                    "%s created a snapshot up to entry %d with the term %d",
+                    now.node(), snapshot.lastIncludedIndex(), snapshot.lastIncludedTerm())
+                .clause("but that entry has the term %d", last.term()),
             entries.sendStep(last));
   }
 
@@ -323,8 +323,10 @@ final class SnapshotStateLaw {
     LoadedSnapshot lastLoad = loads.get(loads.size() - 1);
     now.step("{p} has a snapshot up to entry %d %s", index, defect)
         .breaks(
-            "%s created a wrong snapshot: it %s, and then created a snapshot up to entry %d %s."
-                .formatted(now.node(), lastLoad.action(), index, defect),
+            headline("%s created a wrong snapshot", now.node())
+                .detail(
+                    "it %s, and then created a snapshot up to entry %d %s",
+                    lastLoad.action(), index, defect),
             lastLoad.moment().step("{p} %s", lastLoad.action()));
   }
 

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -76,9 +78,11 @@ final class StepsDownLaw {
       // It continues the earlier election's loop over the servers, but with the new term.
       now.step("{p} asks {other} for its vote in that term")
           .breaks(
-              "%s asked %s for its vote in term %d, although it had already accepted %s as candidate or leader in that term. Its previous vote requests were for term %d."
-                  .formatted(
-                      now.node(), now.other(), term, acceptance.other(), history.candidateTerm),
+              headline("%s asked %s for its vote in term %d", now.node(), now.other(), term)
+                  .clause(
+                      "although it had already accepted %s as candidate or leader in that term",
+                      acceptance.other())
+                  .sentence("Its previous vote requests were for term %d", history.candidateTerm),
               acceptance.step("{p} accepts {other} as candidate or leader in term %d", term));
     } else if (term > history.candidateTerm) {
       history.candidateTerm = term;
@@ -100,8 +104,12 @@ final class StepsDownLaw {
           .asks(
               "What happens to a leader that hears of a later term, and does {p} check that before each message?")
           .breaks(
-              "%s acted as the leader of term %d without holding an election: it had led term %d, and had heard of term %2$d from %s."
-                  .formatted(now.node(), term, history.ledTerm, firstHeard.other()),
+              headline(
+                      "%s acted as the leader of term %d without holding an election",
+                      now.node(), term)
+                  .detail(
+                      "it had led term %d, and had heard of term %d from %s",
+                      history.ledTerm, term, firstHeard.other()),
               firstHeard
                   .step(
                       "{p}, which led term %d, hears of term %d from {other}",

@@ -1,10 +1,13 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import paxoslab.lab.Law;
 import paxoslab.lab.Moment;
+import paxoslab.lab.ViolationMessage;
 import raft.api.EntriesArgs;
 import raft.api.EntriesReply;
 import raft.api.VoteArgs;
@@ -20,6 +23,17 @@ import raft.api.VoteReply;
  * student's line.
  */
 final class TermLaws {
+  private static final ViolationMessage TERM_FELL =
+      headline("The term in {p}'s replies fell from {old} to {new}");
+  private static final ViolationMessage TERM_FELL_IN_CRASH =
+      headline("{p} replied in term {old} before a crash").clause("and in term {new} after it");
+  private static final ViolationMessage TERM_OF_REQUEST =
+      headline("{p} replied with the request's term {new}")
+          .clause("although it had replied in term {old}");
+  private static final ViolationMessage OLD_TERM_ACCEPTED =
+      headline("{p} accepted a request from {other} in term {new}")
+          .clause("although it had already replied in term {old}");
+
   /** A server that waits for several replies may read one only when its slowest call ends. */
   private static final Duration MAX_TIME_TO_READ_REPLY = Duration.ofSeconds(1);
 
@@ -101,17 +115,16 @@ final class TermLaws {
   private void checkReplyTerm(Moment now, int requestTerm, int replyTerm) {
     // Check for a decreasing term first, because the server may have adopted the request's term.
     Moment previousReply = lastReplies.put(now.node(), now);
-    String sentence = "The term in {p}'s replies fell from {old} to {new}.";
+    ViolationMessage message = TERM_FELL;
     if (previousReply != null && now.crashedSince(previousReply)) {
-      sentence = "{p} replied in term {old} before a crash, and in term {new} after it.";
+      message = TERM_FELL_IN_CRASH;
     } else if (replyTerm == requestTerm) {
-      sentence =
-          "{p} replied with the request's term {new}, although it had replied in term {old}.";
+      message = TERM_OF_REQUEST;
     }
     now.step("{p} replied to {other} in term %d", replyTerm)
         .label("replies in term %d", replyTerm)
         .at(".term()")
-        .mustNotFall(now.node(), replyTerm, sentence);
+        .mustNotFall(now.node(), replyTerm, message);
     if (replyTerm < requestTerm) {
       now.cause("{p} must be in term %d now, but replies in term %d", requestTerm, replyTerm)
           .label("replies in term %d", replyTerm)
@@ -136,13 +149,10 @@ final class TermLaws {
           .label("still leads term %d", args.term())
           .asks("What does {p} do with the term in a reply?")
           .breaks(
-              "%s still sends as the leader of term %d, although it got a reply of term %d from %s %d ms earlier."
-                  .formatted(
-                      now.node(),
-                      args.term(),
-                      replyTerm,
-                      arrival.other(),
-                      now.millisSince(arrival)),
+              headline("%s still sends as the leader of term %d", now.node(), args.term())
+                  .clause(
+                      "although it got a reply of term %d from %s %d ms earlier",
+                      replyTerm, arrival.other(), now.millisSince(arrival)),
               arrival
                   .cause("{other}'s reply tells {p} of term %d, so {p} must step down", replyTerm)
                   .label("hears of term %d", replyTerm)
@@ -178,12 +188,7 @@ final class TermLaws {
       now.cause("{p} accepts {other}'s request from the stale term %d", requestTerm)
           .label("says yes to term %d", requestTerm)
           .decidedAt(".term()")
-          .mustNotFall(
-              now.node(),
-              requestTerm,
-              "{p} accepted a request from "
-                  + now.other()
-                  + " in term {new}, although it had already replied in term {old}.");
+          .mustNotFall(now.node(), requestTerm, OLD_TERM_ACCEPTED);
     }
   }
 }

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,8 +130,11 @@ final class UnansweredCommitDiagnosis {
         .commands(request.write.word())
         .asks("What does {p}'s handler wait for before it replies, and what ends that wait?")
         .breaks(
-            "{p} doesn't reply in time to committed commands: %d ms after it announced %s as committed, it hadn't replied, and a retry reached %s. The same happened at least %d times before."
-                .formatted(waited, command, latestMiss.retry().node(), consecutiveMisses - 1),
+            headline("{p} doesn't reply in time to committed commands")
+                .detail(
+                    "%d ms after it announced %s as committed, it hadn't replied, and a retry reached %s",
+                    waited, command, latestMiss.retry().node())
+                .sentence("The same happened at least %d times before", consecutiveMisses - 1),
             request.arrival.cause("{p} gets %s", command).label("gets a command"),
             latestMiss
                 .retry()

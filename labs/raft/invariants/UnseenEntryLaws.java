@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,6 +15,7 @@ import paxoslab.lab.Moment;
 import paxoslab.lab.ServerLogs;
 import paxoslab.lab.ServerLogs.Held;
 import paxoslab.lab.ServerLogs.Place;
+import paxoslab.lab.ViolationMessage;
 import raft.api.EntriesArgs;
 import raft.api.EntriesReply;
 import raft.api.Entry;
@@ -103,13 +106,12 @@ final class UnseenEntryLaws {
         .entry(previous.index())
         .decidedAt(".prevLogIndex()", ".prevLogTerm()")
         .breaks(
-            "%s accepted %s without having accepted the previous entry: the request requires %s, but %s.%s"
-                .formatted(
-                    now.node(),
-                    requestKind,
-                    previous,
-                    describeActualEntry(now, previous),
-                    duplicateNote(now)),
+            headline(
+                    "%s accepted %s without having accepted the previous entry",
+                    now.node(), requestKind)
+                .detail(
+                    "the request requires %s, but %s", previous, describeActualEntry(now, previous))
+                .sentence("%s", duplicateNote(now)),
             isWrite ? List.of(entries.sendStep(previous)) : List.of());
   }
 
@@ -132,7 +134,7 @@ final class UnseenEntryLaws {
   private String duplicateNote(Moment now) {
     return findDuplicatedEntry(now)
         .map(entry ->
-            " Its disk has %d copies of %s."
+            "Its disk has %d copies of %s"
                 .formatted(
                     Collections.frequency(now.onDisk(Entry.class), entry),
                     RaftPhrases.describeCommand(entry)))
@@ -179,8 +181,8 @@ final class UnseenEntryLaws {
           .label("claims an entry of term %d", claimedEnd.term())
           .at("new VoteArgs")
           .breaksByItself(
-              "%s sent %d as its lastLogTerm, although its lastLogIndex is 0."
-                  .formatted(now.node(), claimedEnd.term()));
+              headline("%s sent %d as its lastLogTerm", now.node(), claimedEnd.term())
+                  .clause("although its lastLogIndex is 0"));
     } else if (!logs.hasSeen(now.node(), claimedEnd)
         && !possiblyLedTerms.contains(List.of(now.node(), claimedEnd.term()))) {
       reportUnseenLogEnd(now, claimedEnd);
@@ -192,10 +194,10 @@ final class UnseenEntryLaws {
    * also shows the server's last acknowledgement, at which it may have grown.
    */
   private void reportUnseenLogEnd(Moment now, Place claimedEnd) {
-    String sentence =
-        "%s's RequestVote says that its log ends with %s, although %s.%s"
-            .formatted(
-                now.node(), claimedEnd, describeActualEntry(now, claimedEnd), duplicateNote(now));
+    ViolationMessage message =
+        headline("%s's RequestVote says that its log ends with %s", now.node(), claimedEnd)
+            .clause("although %s", describeActualEntry(now, claimedEnd))
+            .sentence("%s", duplicateNote(now));
     // The last entry that the server must have, and the event that proves it.
     Held knownLog = logs.heldBy(now.node());
     List<Moment> proof = new ArrayList<>();
@@ -221,11 +223,12 @@ final class UnseenEntryLaws {
           .asks(
               "At which indexes does {p} store the entries of a request, and how does it compute lastLogIndex from its log?")
           .shows("lastLogIndex")
-          .breaks(sentence + (duplicateNote(now).isEmpty() ? saved.sentence() : ""), proof);
+          .breaks(
+              message.sentence("%s", duplicateNote(now).isEmpty() ? saved.sentence() : ""), proof);
     } else if (proof.isEmpty()) {
-      tagIfDuplicated(now).breaksByItself(sentence);
+      tagIfDuplicated(now).breaksByItself(message);
     } else {
-      claim.breaks(sentence, proof);
+      claim.breaks(message, proof);
     }
   }
 }

@@ -1,5 +1,7 @@
 package raft.invariants;
 
+import static paxoslab.lab.ViolationMessage.headline;
+
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -101,8 +103,9 @@ final class VoteRequestLaw {
         .label("asks %s", receiver(last))
         .asks("Which servers does {p} send its vote requests to?")
         .breaks(
-            "%s asked %s for a vote in %d ms: it needs %d of %d votes, its own included."
-                .formatted(last.node(), whom, millis, last.majority(), last.servers()),
+            headline("%s asked %s for a vote in %d ms", last.node(), whom, millis)
+                .detail(
+                    "it needs %d of %d votes, its own included", last.majority(), last.servers()),
             history
                 .first
                 .step("{p} asks %s for a vote", receiver(history.first))

@@ -95,7 +95,7 @@ public final class Law {
 
   // The facts for the diagram of a violation. The methods that set them explain them.
   final List<String> shownFields = new ArrayList<>();
-  boolean declaresFacts;
+
   boolean countsVotes;
   boolean aboutDuplicates;
 
@@ -153,17 +153,6 @@ public final class Law {
   /** Names the message fields whose values the diagram of a violation should show. */
   public Law shows(String... fields) {
     shownFields.addAll(List.of(fields));
-    return this;
-  }
-
-  /**
-   * Declares that the invariant states all <i>facts</i> that its diagram needs, such as the fields
-   * and nodes to show. It states them with {@link #shows}, {@link #countsVotes}, {@link
-   * #aboutDuplicates} and the methods of {@link Moment}. Without this call, the simulator also
-   * guesses facts from the invariant's id and sentences.
-   */
-  public Law declaresFacts() {
-    declaresFacts = true;
     return this;
   }
 

@@ -17,19 +17,19 @@ final class LawMemory {
   /** For each key, every number that was higher than all before it, in ascending order. */
   private final Map<Object, List<Maximum>> maximaByKey = new HashMap<>();
 
-  void mustStay(Moment now, Object key, Object value, String sentence) {
+  void mustStay(Moment now, Object key, Object value, ViolationMessage message) {
     FirstValue before = firstValues.putIfAbsent(key, new FirstValue(value, now));
     if (before != null && !before.value.equals(value)) {
-      now.breaks(fillTemplate(sentence, value, before.value), before.since);
+      now.breaks(fillTemplate(message, value, before.value), before.since);
     }
   }
 
-  void mustNotFall(Moment now, Object key, long number, String sentence) {
+  void mustNotFall(Moment now, Object key, long number, ViolationMessage message) {
     List<Maximum> maxima = maximaOf(key);
     for (int i = maxima.size() - 1; i >= 0 && maxima.get(i).number > number; i--) {
       Maximum maximum = maxima.get(i);
       if (now.follows(maximum.since)) {
-        now.breaks(fillTemplate(sentence, number, maximum.number), maximum.since);
+        now.breaks(fillTemplate(message, number, maximum.number), maximum.since);
         break;
       }
     }
@@ -54,8 +54,10 @@ final class LawMemory {
     return value.equals("") ? "\"\"" : value.toString();
   }
 
-  private static String fillTemplate(String sentence, Object value, Object before) {
+  private static ViolationMessage fillTemplate(
+      ViolationMessage message, Object value, Object before) {
     String[] values = {quoteIfEmpty(value), quoteIfEmpty(before)};
-    return StringUtils.replaceEach(sentence, new String[] {"{new}", "{old}"}, values);
+    return message.filled(
+        text -> StringUtils.replaceEach(text, new String[] {"{new}", "{old}"}, values));
   }
 }

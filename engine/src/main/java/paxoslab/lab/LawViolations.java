@@ -1,5 +1,6 @@
 package paxoslab.lab;
 
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,7 +15,6 @@ import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.RunIndex;
-import paxoslab.trace.TextOnlyFindings;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
@@ -33,7 +33,8 @@ record LawViolations(Header header, RunIndex index) {
    * Captures the evidence now. The returned supplier adds the facts, which is costly and is needed
    * only if the violation is reported.
    */
-  Supplier<Finding> prepare(Law law, Moment violating, String sentence, List<Moment> others) {
+  Supplier<Finding> prepare(
+      Law law, Moment violating, ViolationMessage message, List<Moment> others) {
     TraceEvent violatingEvent = violating.event();
     List<Integer> evidence =
         Stream.concat(others.stream(), Stream.of(violating))
@@ -45,7 +46,7 @@ record LawViolations(Header header, RunIndex index) {
         Stream.concat(others.stream(), Stream.of(violating))
             .flatMap(moment -> moment.asStep().stream())
             .toList();
-    Finding described = describe(law, violating, sentence, steps);
+    Finding described = describe(law, violating, message, steps);
     // Use the line of the step that is marked as the cause, even if null: another would mislead.
     String line = sourceLine(blamedEvent(described).orElse(violatingEvent));
     return () -> {
@@ -54,13 +55,16 @@ record LawViolations(Header header, RunIndex index) {
     };
   }
 
-  /** Creates a violation with only its event, node, rule, text and steps. */
-  private Finding describe(Law law, Moment violating, String sentence, List<Finding.Step> steps) {
+  /** Creates a violation with only its event, node, rule, text, headline and steps. */
+  private Finding describe(
+      Law law, Moment violating, ViolationMessage message, List<Finding.Step> steps) {
     TraceEvent event = violating.event();
-    String text = sentence.replace("{p}", header.nodes().get(event.peer()).name());
+    ViolationMessage named = message.filled(violating::insertNames);
+    String text = named.text();
     Finding withoutSteps =
         Finding.of(law.rule(), text)
             .at(event.id(), event.peer())
+            .headed(named.fullHeadline(), named.briefHeadline())
             .by(law.ruleWithQuestion(violating.question));
     boolean onlyOthersHaveSteps = violating.asStep().isEmpty() && !steps.isEmpty();
     // Both calls set the steps, but withSteps also adds the text as the violating event's step.
@@ -82,21 +86,21 @@ record LawViolations(Header header, RunIndex index) {
 
   private Finding withFacts(Finding finding, Law law, Moment violating, List<Moment> others) {
     List<Moment> proof = Stream.concat(Stream.of(violating), others.stream()).toList();
-    Finding inferred =
-        law.declaresFacts
-            ? TextOnlyFindings.inferSummary(finding, header, index)
-            : TextOnlyFindings.inferFactsAndSummary(finding, header, index);
-    return inferred.with(facts(law, proof, inferred.facts()));
+    List<Finding.Step> captions =
+        proof.stream()
+            .flatMap(moment -> moment.asCaption().stream())
+            .sorted(Comparator.comparingInt(Finding.Step::event))
+            .toList();
+    return finding.with(finding.summary().withCaptions(captions)).with(facts(law, proof));
   }
 
   /**
-   * Merges the facts that the invariant and its moments declare with those inferred from the
-   * violation's text. The first moment that names a bug or a log index determines it.
+   * Merges the facts that the invariant and its moments declare. The first moment that names a bug
+   * or a log index determines it.
    */
-  private Facts facts(Law law, List<Moment> proof, Facts inferred) {
+  private Facts facts(Law law, List<Moment> proof) {
     Set<String> commands = new LinkedHashSet<>();
-    Set<String> fields = new LinkedHashSet<>(inferred.fields());
-    fields.addAll(law.shownFields);
+    Set<String> fields = new LinkedHashSet<>(law.shownFields);
     String bug = null;
     int logIndex = 0; // Log indexes begin at 1, so this means none.
     for (Moment moment : proof) {
@@ -105,18 +109,18 @@ record LawViolations(Header header, RunIndex index) {
       bug = bug != null ? bug : moment.bug;
       logIndex = logIndex > 0 ? logIndex : moment.logIndex;
     }
-    commands.addAll(inferred.values());
+
     commands.removeIf(text -> Objects.toString(text, "").isEmpty()); // A solution may send null.
     return new Facts(
         bug != null ? bug : law.rule().id(),
-        law.declaresFacts ? nodes(proof) : inferred.nodes(),
+        nodes(proof),
         List.copyOf(commands),
-        inferred.expected(),
+        /* expected= */ List.of(),
         List.copyOf(fields),
-        logIndex > 0 ? logIndex : inferred.logIndex(),
-        inferred.waited(),
-        law.countsVotes || inferred.countsVotes(),
-        law.aboutDuplicates || inferred.duplicate());
+        logIndex,
+        /* waited= */ 0,
+        law.countsVotes,
+        law.aboutDuplicates);
   }
 
   /** The nodes that the steps refer to or, in a proof without steps, both ends of each message. */

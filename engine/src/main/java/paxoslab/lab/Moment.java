@@ -31,6 +31,9 @@ import paxoslab.trace.TraceEvent;
  *
  * <p>In these texts, {@code {p}} stands for the node. In those of {@link #mustStay} and {@link
  * #mustNotFall}, {@code {new}} is the current value, and {@code {old}} the earlier one.
+ *
+ * <p>Each method that reports a violation takes either a sentence, which is shown whole, or a
+ * {@link ViolationMessage}, which has a separate headline.
  */
 public final class Moment {
   /**
@@ -55,6 +58,7 @@ public final class Moment {
   // The annotations. They are set only on a fresh copy, and the methods that set them explain them.
   private @Nullable LazyText step;
   private @Nullable LazyText label;
+  private @Nullable LazyText caption;
   private boolean isCause;
   private Finding.Clue clue = Finding.Clue.NONE;
   @Nullable String question;
@@ -125,6 +129,16 @@ public final class Moment {
   public Moment label(String format, Object... values) {
     Moment copy = copy();
     copy.label = new LazyText(format, values);
+    return copy;
+  }
+
+  /**
+   * Returns this moment with a caption for the diagram, in the format of {@link #step}. Unlike a
+   * step, a caption doesn't change which messages are drawn, and reports don't show it.
+   */
+  public Moment caption(String format, Object... values) {
+    Moment copy = copy();
+    copy.caption = new LazyText(format, values);
     return copy;
   }
 
@@ -219,6 +233,7 @@ public final class Moment {
     Moment copy = new Moment(law, context);
     copy.step = step;
     copy.label = label;
+    copy.caption = caption;
     copy.isCause = isCause;
     copy.clue = clue;
     copy.question = question;
@@ -231,9 +246,16 @@ public final class Moment {
   }
 
   private String render(@Nullable LazyText text) {
-    return text == null
-        ? ""
-        : text.format.replace("{p}", node()).replace("{other}", other()).formatted(text.values);
+    return text == null ? "" : insertNames(text.format).formatted(text.values);
+  }
+
+  /** Replaces <code>{p}</code> and <code>{other}</code>. */
+  String insertNames(String text) {
+    return text.replace("{p}", node()).replace("{other}", other());
+  }
+
+  Optional<Finding.Step> asCaption() {
+    return Optional.ofNullable(caption).map(text -> new Finding.Step(context.id, render(text)));
   }
 
   /** Returns this moment as a step of a violation; empty if it was given no step text. */
@@ -367,7 +389,12 @@ public final class Moment {
    *     3}
    */
   public void mustStay(Object key, Object value, String sentence) {
-    context.checks.memory(law).mustStay(this, key, value, sentence);
+    mustStay(key, value, ViolationMessage.whole(sentence));
+  }
+
+  /** As {@link #mustStay(Object, Object, String)}, with a separate headline. */
+  public void mustStay(Object key, Object value, ViolationMessage message) {
+    context.checks.memory(law).mustStay(this, key, value, message);
   }
 
   /**
@@ -377,7 +404,12 @@ public final class Moment {
    * @param key names the number, such as {@code s1's term}
    */
   public void mustNotFall(Object key, long number, String sentence) {
-    context.checks.memory(law).mustNotFall(this, key, number, sentence);
+    mustNotFall(key, number, ViolationMessage.whole(sentence));
+  }
+
+  /** As {@link #mustNotFall(Object, long, String)}, with a separate headline. */
+  public void mustNotFall(Object key, long number, ViolationMessage message) {
+    context.checks.memory(law).mustNotFall(this, key, number, message);
   }
 
   /** Remembers a number for {@link #mustNotFall}, without checking it. */
@@ -393,17 +425,32 @@ public final class Moment {
    * @param sentence for the student, with names and numbers: who did what, and why that is wrong
    */
   public void breaks(String sentence, Moment other, Moment... more) {
-    breaks(sentence, Stream.concat(Stream.of(other), Stream.of(more)).toList());
+    breaks(ViolationMessage.whole(sentence), other, more);
+  }
+
+  /** As {@link #breaks(String, Moment, Moment...)}, with a separate headline. */
+  public void breaks(ViolationMessage message, Moment other, Moment... more) {
+    breaks(message, Stream.concat(Stream.of(other), Stream.of(more)).toList());
   }
 
   /** As {@link #breaks(String, Moment, Moment...)}, with any number of other moments. */
   public void breaks(String sentence, Collection<Moment> others) {
-    context.checks.reportViolation(law, this, sentence, List.copyOf(others));
+    breaks(ViolationMessage.whole(sentence), others);
+  }
+
+  /** As {@link #breaks(String, Collection)}, with a separate headline. */
+  public void breaks(ViolationMessage message, Collection<Moment> others) {
+    context.checks.reportViolation(law, this, message, List.copyOf(others));
   }
 
   /** Reports that this message violates the invariant on its own, without other evidence. */
   public void breaksByItself(String sentence) {
-    context.checks.reportViolation(law, this, sentence, List.of());
+    breaksByItself(ViolationMessage.whole(sentence));
+  }
+
+  /** As {@link #breaksByItself(String)}, with a separate headline. */
+  public void breaksByItself(ViolationMessage message) {
+    context.checks.reportViolation(law, this, message, List.of());
   }
 
   /**
@@ -419,8 +466,12 @@ public final class Moment {
    * @param more other moments that the sentence mentions
    */
   public void explains(Moment reply, String sentence, Moment... more) {
-    context.checks.addCandidateCause(
-        reply.law, this, context.other, reply, sentence, List.of(more));
+    explains(reply, ViolationMessage.whole(sentence), more);
+  }
+
+  /** As {@link #explains(Moment, String, Moment...)}, with a separate headline. */
+  public void explains(Moment reply, ViolationMessage message, Moment... more) {
+    context.checks.addCandidateCause(reply.law, this, context.other, reply, message, List.of(more));
   }
 
   /**
@@ -429,6 +480,11 @@ public final class Moment {
    * no points.
    */
   public void isImpossible(String sentence) {
-    context.checks.addImpossibleMessage(law, this, sentence);
+    isImpossible(ViolationMessage.whole(sentence));
+  }
+
+  /** As {@link #isImpossible(String)}, with a separate headline. */
+  public void isImpossible(ViolationMessage message) {
+    context.checks.addImpossibleMessage(law, this, message);
   }
 }

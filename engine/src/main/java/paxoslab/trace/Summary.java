@@ -18,8 +18,7 @@ import java.util.stream.Stream;
  *     otherwise empty
  * @param asides the substrings of the text that are useful only in a terminal, and that diagrams
  *     omit
- * @param captions if the text has one clause for each key event ({@link Finding#marks}), those
- *     clauses with their events
+ * @param captions words for key events ({@link Finding#marks}) that are no steps of the proof
  */
 public record Summary(
     String headline,
@@ -41,8 +40,12 @@ public record Summary(
     return new Summary(headline, brief, text, asides, captions);
   }
 
+  public Summary withCaptions(List<Finding.Step> newCaptions) {
+    return new Summary(headline, brief, symptom, asides, newCaptions);
+  }
+
   Summary withoutCaptions() {
-    return new Summary(headline, brief, symptom, asides, List.of());
+    return withCaptions(List.of());
   }
 
   Summary withAside(String aside) {

@@ -71,16 +71,6 @@ class EveryLawTest {
         .isEmpty();
   }
 
-  /** {@link DeclaredFacts} checks what each one declares. */
-  @ParameterizedTest
-  @MethodSource("labs")
-  void everyInvariantDeclaresItsFacts(String name) {
-    List<Law> laws = Labs.find(name, ROOT).declaration().laws();
-
-    assertThat(laws.stream().filter(law -> !law.declaresFacts).map(law -> law.rule().id()))
-        .isEmpty();
-  }
-
   @ParameterizedTest(name = "{0}: {1}")
   @MethodSource("bugs")
   void bugViolatesItsInvariant(String name, String rule, FaultFile bug) {

@@ -2,12 +2,14 @@ package paxoslab.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static paxoslab.lab.ViolationMessage.headline;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +22,7 @@ import paxoslab.rules.Severity;
 import paxoslab.solution.SolutionException;
 import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Summary;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
@@ -120,23 +123,76 @@ class LawTest {
   }
 
   @Test
-  void wordingChangesNoDeclaredFact() {
+  void wordingChangesNoFact() {
     run.prepare(0, 1, 5);
 
-    assertThat(findings(misleading().declaresFacts()).get(0).facts())
+    Facts facts = findings(misleading()).get(0).facts();
+
+    assertThat(facts)
         .usingRecursiveComparison()
         .ignoringFields("nodes")
         .isEqualTo(Facts.NONE.withKey("ballot-number"));
-    assertThat(findings(misleading().declaresFacts()).get(0).facts().nodes()).containsExactly(1);
+    assertThat(facts.nodes()).containsExactly(1);
+  }
+
+  private Finding violation(Consumer<Moment> check) {
+    run.prepare(0, 1, 5);
+    Law law =
+        Law.of("one", "No promise.")
+            .answers(PrepareArgs.class, (now, prepare, answer) -> check.accept(now));
+    return findings(law).get(0);
   }
 
   @Test
-  void factsOfALawThatDeclaresNoneAreGuessed() {
-    run.prepare(0, 1, 5);
+  void plainSentenceIsItsOwnHeadline() {
+    Summary summary = violation(now -> now.breaksByItself("{p} promised: p1 replied.")).summary();
 
-    assertThat(findings(misleading()).get(0).facts())
-        .extracting(Facts::duplicate, Facts::countsVotes, Facts::logIndex, Facts::nodes)
-        .containsExactly(true, true, 7, List.of(1, 2));
+    assertThat(summary.headline()).isEqualTo("p1 promised: p1 replied");
+    assertThat(summary.captions()).isEmpty();
+  }
+
+  @Test
+  void messageJoinsItsPartsAndNamesBothNodes() {
+    ViolationMessage message =
+        headline("{p} promised %s", "a: b")
+            .clause("but too late")
+            .detail("{other} asked")
+            .sentence("")
+            .sentence("It took %d ms", 3);
+
+    Finding violation = violation(now -> now.breaksByItself(message));
+
+    assertThat(violation.text())
+        .isEqualTo("p1 promised a: b, but too late: p0 asked. It took 3 ms.");
+    assertThat(violation.summary().headline()).isEqualTo("p1 promised a: b, but too late");
+    assertThat(violation.summary().brief()).isEqualTo(violation.summary().headline());
+  }
+
+  @Test
+  void briefOfALongHeadlineIsItsMainClause() {
+    ViolationMessage message = headline("{p} promised").clause("x".repeat(60));
+
+    assertThat(violation(now -> now.breaksByItself(message)).summary().brief())
+        .isEqualTo("p1 promised");
+  }
+
+  @Test
+  void clauseAfterTheHeadlineIsRejected() {
+    assertThatThrownBy(() -> headline("a").detail("b").clause("c"))
+        .isInstanceOf(IllegalStateException.class);
+  }
+
+  @Test
+  void captionsBelongToTheirMomentsInOrderOfTime() {
+    Finding violation =
+        violation(
+            now -> now.caption("{p} promises").breaks("Wrong.", now.sent().caption("{p} asks")));
+
+    assertThat(violation.summary().captions())
+        .containsExactly(
+            new Finding.Step(violation.marks().getFirst(), "p0 asks"),
+            new Finding.Step(violation.at(), "p1 promises"));
+    assertThat(violation.steps()).isEmpty();
   }
 
   @Test
@@ -144,7 +200,6 @@ class LawTest {
     run.prepare(0, 1, 5);
     Law law =
         Law.of("one", "No promise.")
-            .declaresFacts()
             .countsVotes()
             .aboutDuplicates()
             .shows("n")
