@@ -107,34 +107,8 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
   }
 
   /** Reports a violation that the checks don't detect. */
-  void reportViolation(String rule, String text) {
-    addViolation(rule, TraceEvent.NONE, events.size() - 1, text, null, null);
-  }
-
-  /** Reports a peer whose code violated a rule of the API. */
-  void reportViolation(PeerFault fault) {
-    Effect.Fault error = fault.fault();
-    addViolation(
-        error.rule(), fault.peer(), fault.at(), error.text(), error.where(), error.cause());
-  }
-
-  /** Reports a peer whose code never waits. */
-  void reportViolation(StuckTaskException stuck, int peer) {
-    Effect.Fault fault = stuck.why();
-    addViolation(fault.rule(), peer, events.size() - 1, fault.text(), fault.where(), fault.cause());
-  }
-
-  private void addViolation(
-      String rule,
-      int peer,
-      int eventId,
-      String text,
-      @Nullable String sourceLine,
-      @Nullable String cause) {
-    Severity severity = Rules.find(rule).orElseThrow().severity();
-    List<Integer> evidence = eventId < 0 ? List.of() : List.of(eventId);
-    findings.add(
-        new Finding(rule, severity, eventId, peer, text, evidence, sourceLine).because(cause));
+  void reportViolation(Finding violation) {
+    findings.add(violation);
     hasViolation = true;
   }
 

@@ -1,5 +1,7 @@
 package paxoslab.explore;
 
+import paxoslab.trace.TraceEvent;
+import paxoslab.trace.Finding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -342,17 +344,23 @@ public final class ScheduleRunner {
       }
       // A partial run omits steps or messages, so even correct peers may not decide in it.
       if (!decided && !choices.isPartial() && isRuleEnabled.test(Rules.DECIDES_AFTER_HEAL.id())) {
-        recorder.reportViolation(
-            Rules.DECIDES_AFTER_HEAL.id(),
-            "instance %d is decided at %d of %d peers %d s after the network healed"
+        recorder.reportViolation(undecidedViolation(world));
+      } else {
+        recorder.end();
+      }
+    }
+
+    private Finding undecidedViolation(World world) {
+      String text = "instance %d is decided at %d of %d peers %d s after the network healed"
                 .formatted(
                     SEQ,
                     world.knowledge().chosenCount(SEQ),
                     scope.peers(),
-                    (world.now() - healedAt) / 1_000_000));
-      } else {
-        recorder.end();
-      }
+                    (world.now() - healedAt) / 1_000_000);
+      int lastEvent = recorder.events.size() - 1;
+      return Finding.of(Rules.DECIDES_AFTER_HEAL, text)
+          .at(lastEvent, TraceEvent.NONE)
+          .shownBy(lastEvent < 0 ? List.of() : List.of(lastEvent), /* line= */ null);
     }
 
     /**

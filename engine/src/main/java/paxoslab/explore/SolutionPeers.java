@@ -1,5 +1,7 @@
 package paxoslab.explore;
 
+import paxoslab.sim.PeerFault;
+import paxoslab.scenario.HostViolations;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -100,19 +102,20 @@ final class SolutionPeers {
     List<Long> seeds =
         IntStream.range(0, names.size()).mapToObj(peer -> PeerSeeds.derive(seed, peer)).toList();
     List<Host> hosts = factory.hosts(stage, nodeList, seeds, ClassCopy.ANY);
-    try (World world = new World(stage, hosts, hosts.size(), choices, recorder, picker)) {
+    World world = new World(stage, hosts, hosts.size(), choices, recorder, picker);
+try (world) {
       recorder.attachTo(world);
       world.listen(stimulus -> listener.accept(stimulus, world.nextEvent()));
       // Scheduling this call, instead of making it directly, saves a thread switch.
       world.at(0, world::begin);
       scenario.accept(world);
-      if (world.fault() != null) {
-        recorder.reportViolation(world.fault());
+      PeerFault fault = world.fault();
+if (fault != null) { recorder.reportViolation(HostViolations.ofFault(fault, recorder.events, hosts, world));
       }
     } catch (StuckTaskException e) {
-      recorder.reportViolation(e, hosts.indexOf(e.host()));
+      recorder.reportViolation(HostViolations.ofStuckTask(e, hosts, world));
     } catch (LostHostException e) {
-      recorder.reportViolation(HostRules.PEER_PROCESS.id(), String.valueOf(e.getMessage()));
+      recorder.reportViolation(HostViolations.ofLostProcess(e, world));
     } finally {
       hosts.forEach(Host::release);
     }

@@ -1,5 +1,6 @@
 package paxoslab.runner;
 
+import paxoslab.scenario.HostViolations;
 import java.lang.ref.Reference;
 import java.lang.reflect.UndeclaredThrowableException;
 import java.util.ArrayList;
@@ -243,7 +244,7 @@ final class LessonRun implements ReplayableRun {
         world.listen(received -> stimulusListener.accept(received, world.nextEvent()));
       }
       Finding failure = runAndCatchFailure(world, supervisor, hosts);
-      SeedRun run = buildResult(world, supervisor, collectFindings(world, supervisor, failure));
+      SeedRun run = buildResult(world, supervisor, collectFindings(supervisor, failure));
       effortMeter.accept(Effort.runCost(lesson, run));
       pool.work().addChecks(supervisor.configurations());
       return run;
@@ -276,25 +277,16 @@ final class LessonRun implements ReplayableRun {
   }
 
   /** Merges the supervisor's findings with the failure that ended the test, and explains them. */
-  private List<Finding> collectFindings(
-      World world, Supervisor supervisor, @Nullable Finding failure) {
+  private static List<Finding> collectFindings(Supervisor supervisor, @Nullable Finding failure) {
     List<Finding> findings = new ArrayList<>(supervisor.findings());
     if (failure != null && !findings.contains(failure)) {
       findings.remove(failure.asAdvice()); // It may have been recorded as a warning at first.
       findings.add(failure);
     }
-    if (lesson.lab() != null) {
-      findings = lesson.lab().withCauses(findings, header, supervisor.events());
-    }
-    // Add the event that the test last looked at, and what stalled tasks wait for. This comes last,
-    // so that it can't affect which invariant explains a failure.
-    return findings.stream()
-        .map(finding -> supervisor.lastRead().addEvidenceTo(finding, world))
-        .map(supervisor::withTasks)
-        .toList();
-  }
+    return supervisor.stages().afterRun(findings);
+}
 
-  private SeedRun buildResult(World world, Supervisor supervisor, List<Finding> findings) {
+private SeedRun buildResult(World world, Supervisor supervisor, List<Finding> findings) {
     Trace trace =
         new Trace(
             header.withScenarios(scenarioSpans), choices.made(), supervisor.events(), findings);
@@ -341,8 +333,7 @@ final class LessonRun implements ReplayableRun {
         player.excludeFailureFromEndedScenarios();
       }
       if (e instanceof LessonFailed failed) {
-        // Throws the same failure, or the bug in a server's snapshots that may have caused it.
-        supervisor.fail(new TwinCheck(world, supervisor).causeOf(failed.finding()));
+        supervisor.fail(supervisor.stages().afterTest(failed.finding()));
       }
       throw e;
     } finally {
@@ -367,10 +358,8 @@ final class LessonRun implements ReplayableRun {
     } catch (LessonFailed e) {
       return e.finding();
     } catch (StuckTaskException e) {
-      Finding stuck = supervisor.finding(e.why().rule(), e.why().text(), hosts.indexOf(e.host()));
-      String sourceLine = e.why().where();
-      return stuck.shownBy(/* events= */ List.of(), sourceLine).because(e.why().cause());
-    } catch (OutOfMemoryError e) {
+      return HostViolations.ofStuckTask(e, hosts, world);
+} catch (OutOfMemoryError e) {
       if (ThreadRefusedException.isRefusal(e)) {
         throw new ThreadRefusedException();
       }
@@ -380,8 +369,7 @@ final class LessonRun implements ReplayableRun {
     } catch (TestLoopLimit.Exceeded e) {
       return supervisor.finding(HostRules.RUN_LIMITS.id(), e.getMessage() + lineOfTest(e));
     } catch (LostHostException e) {
-      return supervisor.finding(
-          HostRules.PEER_PROCESS.id(), String.valueOf(e.getMessage()), e.peer());
+      return HostViolations.ofLostProcess(e, world);
     } catch (RunAbandoned e) {
       return null;
     } catch (AssertionError e) {

@@ -1,5 +1,6 @@
 package paxoslab.runner;
 
+import paxoslab.scenario.ViolationStages;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -24,11 +25,21 @@ import paxoslab.trace.TraceEvent;
  * too long, or the search exhausts its budget, the violation is reported unchanged.
  */
 final class ReplayExplainer {
-  /** The most events in a run that is explained at all. A search takes about twenty replays. */
-  private static final int MAX_EVENTS_FULL = 30_000;
+  /** How much a search may cost. */
+  private enum Depth {
+    /** For a run that the report may not show, so possibly for every failed test. */
+    BRIEF(2_000),
 
-  /** The lower limit for {@link #explainIfCheap}, which may be called for every failed test. */
-  private static final int MAX_EVENTS_BRIEF = 2_000;
+    /** For a run that the report shows in full. */
+    FULL(30_000);
+
+    /** The most events in a run that is explained. A search takes about twenty replays. */
+    final int maxEvents;
+
+    Depth(int maxEvents) {
+      this.maxEvents = maxEvents;
+    }
+  }
 
   /** Thrown before a replay, to abort a search that has exhausted its budget. */
   private static final class BudgetSpentException extends RuntimeException {
@@ -55,8 +66,12 @@ final class ReplayExplainer {
 
   /** Explains a short failed run, before it is known whether the report will show it in full. */
   SeedRun explainIfCheap(LessonMethod lesson, SeedRun run) {
-    Trace trace = addCauseIfShort(lesson, run.trace(), MAX_EVENTS_BRIEF);
-    return run.with(addCopiedValues(lesson, trace, MAX_EVENTS_BRIEF));
+    return run.with(ViolationStages.afterVerdict(run.trace(), new Searches(lesson, Depth.BRIEF)));
+  }
+
+  /** Explains a run that the report shows in full. */
+  Trace explainFully(LessonMethod lesson, Trace run) {
+    return ViolationStages.afterVerdict(run, new Searches(lesson, Depth.FULL));
   }
 
   /** Attaches the text of each violation's source line, so that later edits can be detected. */
@@ -76,57 +91,65 @@ final class ReplayExplainer {
         .orElse(finding);
   }
 
-  /** Adds the cause to the trace's failure, unless the trace has more than {@code maxEvents}. */
-  private Trace addCauseIfShort(LessonMethod lesson, Trace trace, int maxEvents) {
-    return trace
-        .failure()
-        .filter(failure -> trace.length() <= maxEvents)
-        .map(failure -> addCause(lesson, trace, failure))
-        .orElse(trace);
-  }
+  /** The searches for one test's failure. */
+  private final class Searches implements ViolationStages.Replays {
+    private final LessonMethod lesson;
+    private final Depth depth;
 
-  private Trace addCause(LessonMethod lesson, Trace trace, Finding finding) {
-    if (alreadyExplained.contains(finding) || !canBeReplayedAlone(trace, finding)) {
-      return trace;
+    Searches(LessonMethod lesson, Depth depth) {
+      this.lesson = lesson;
+      this.depth = depth;
     }
-    Finding updated =
-        withSource(
-            searchOrKeep(
-                finding, () -> localizer.explain(budgetedTest(lesson, trace), trace, finding)),
-            runs.solution());
-    alreadyExplained.add(updated);
-    return replaceFinding(trace, finding, updated);
+
+    @Override
+    public Trace addCause(Trace trace) {
+      Finding failure = trace.failure().orElse(null);
+      if (failure == null || !canBeReplayedAlone(trace, failure) || alreadyExplained.contains(failure)) {
+        return trace;
+      }
+      Finding updated =
+          searchOrKeep(failure, () -> localizer.explain(budgetedTest(lesson, trace), trace, failure));
+      alreadyExplained.add(updated);
+      return replaceFinding(trace, failure, updated);
+    }
+
+    @Override
+    public Trace addBlamedLine(Trace trace) {
+      Finding failure = trace.failure().filter(finding -> finding.blamed().isPresent()).orElse(null);
+      if (depth == Depth.BRIEF || failure == null || !canBeReplayedAlone(trace, failure)) {
+        return trace;
+      }
+      Finding updated =
+          searchOrKeep(failure, () -> localizer.blame(budgetedTest(lesson, trace), trace, failure));
+      return replaceFinding(trace, failure, updated);
+    }
+
+    @Override
+    public Trace addCopiedValues(Trace trace) {
+      Finding failure = trace.failure().filter(CopiedValueSearch::appliesTo).orElse(null);
+      if (failure == null || !comparesReferences()) {
+        return trace;
+      }
+      CopiedValueSearch search = new CopiedValueSearch(runs, effort, lesson, trace);
+      Finding updated = searchOrKeep(failure, () -> search.explain(failure, depth.maxEvents));
+      if (alreadyExplained.contains(failure) || Cause.COPIES_COMPARED.id().equals(updated.cause())) {
+        alreadyExplained.add(updated);
+      }
+      return replaceFinding(trace, failure, updated);
+    }
+
+    /** True if the run is short, and the violation names a node and an event to replay it up to. */
+    private boolean canBeReplayedAlone(Trace trace, Finding finding) {
+      return trace.length() <= depth.maxEvents
+          && finding.peer() != TraceEvent.NONE
+          && trace.events().stream().anyMatch(event -> event.id() == finding.at());
+    }
   }
 
   private static Trace replaceFinding(Trace trace, Finding old, Finding updated) {
     List<Finding> findings =
         trace.findings().stream().map(finding -> finding == old ? updated : finding).toList();
     return new Trace(trace.header(), trace.choices(), trace.events(), findings);
-  }
-
-  /**
-   * Explains a run that the report shows in full. If the violated invariant blames a particular
-   * event, this also searches for the source line behind that event.
-   */
-  Trace explainFully(LessonMethod lesson, Trace run) {
-    Trace trace = addBlamedLine(lesson, addCauseIfShort(lesson, run, MAX_EVENTS_FULL));
-    return addCopiedValues(lesson, trace, MAX_EVENTS_FULL);
-  }
-
-  /** This comes last, because reporting another line would remove its notes. */
-  private Trace addCopiedValues(LessonMethod lesson, Trace trace, int maxEvents) {
-    Finding failure = trace.failure().filter(CopiedValueSearch::appliesTo).orElse(null);
-    if (failure == null || !comparesReferences()) {
-      return trace;
-    }
-    CopiedValueSearch search = new CopiedValueSearch(runs, effort, lesson, trace);
-    Finding updated =
-        withSource(
-            searchOrKeep(failure, () -> search.explain(failure, maxEvents)), runs.solution());
-    if (alreadyExplained.contains(failure) || Cause.COPIES_COMPARED.id().equals(updated.cause())) {
-      alreadyExplained.add(updated);
-    }
-    return replaceFinding(trace, failure, updated);
   }
 
   private boolean comparesReferences() {
@@ -136,32 +159,13 @@ final class ReplayExplainer {
     return comparesReferences;
   }
 
-  private Trace addBlamedLine(LessonMethod lesson, Trace trace) {
-    Finding failure = trace.failure().filter(finding -> finding.blamed().isPresent()).orElse(null);
-    if (failure == null || !canBeReplayedAlone(trace, failure)) {
-      return trace;
-    }
-    Finding blamed =
-        searchOrKeep(failure, () -> localizer.blame(budgetedTest(lesson, trace), trace, failure));
-    return replaceFinding(trace, failure, withSource(blamed, runs.solution()));
-  }
-
   /** Returns the search's result, or the unexplained violation if the budget runs out. */
   private Finding searchOrKeep(Finding unexplained, Supplier<Finding> search) {
     try {
-      return runs.quietly(search);
+      return withSource(runs.quietly(search), runs.solution());
     } catch (BudgetSpentException e) {
-      return unexplained;
+      return withSource(unexplained, runs.solution());
     }
-  }
-
-  /**
-   * True if the violation names a node and an event, so that this node can be replayed up to it.
-   */
-  private static boolean canBeReplayedAlone(Trace trace, Finding finding) {
-    return trace.length() <= MAX_EVENTS_FULL
-        && finding.peer() != TraceEvent.NONE
-        && trace.events().stream().anyMatch(event -> event.id() == finding.at());
   }
 
   /** Wraps the test for the localizer, so that its replays share a new budget. */

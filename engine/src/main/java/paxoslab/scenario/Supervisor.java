@@ -61,6 +61,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private final RoundFloodDetector hurried = new RoundFloodDetector();
   private final ReplicationAllowance base;
   private final List<Host> hosts;
+ private final @Nullable InstalledLab lab;
   private @Nullable World world;
   private IntPredicate able = peer -> true;
   private final int mostEvents;
@@ -98,7 +99,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
       Set<String> noted,
       @Nullable InstalledLab lab) {
     this.header = header;
-    this.hosts = hosts;
+    this.hosts = hosts; this.lab = lab;
     this.mostEvents = mostEvents;
     this.noted = noted;
     this.base = new ReplicationAllowance(header);
@@ -162,11 +163,16 @@ public final class Supervisor implements Consumer<TraceEvent> {
     skipsLongStalls = true;
   }
 
-  private boolean isStallSkipped() {
+  boolean isStallSkipped() {
     return skipsLongStalls
         && missed != null
         && world().nodes() > world().peers()
         && world().length() > MAX_SHORT_STALL_EVENTS;
+  }
+
+  /** The condition that the test waited for in vain, or null. */
+  @Nullable WaitCondition missedCondition() {
+    return missed;
   }
 
   /** What the test looked at last. */
@@ -241,19 +247,16 @@ public final class Supervisor implements Consumer<TraceEvent> {
   }
 
   public void expectationFailed(Finding failed) {
-    Finding finding = inspector().explain(failed);
+    Finding finding = stages().atExpectation(failed);
     found(finding);
     if (!noted.contains(failed.rule())) {
       throw new LessonFailed(finding);
     }
   }
 
-  /**
-   * The reason why the lesson's own expectation failed: a law that was broken before, if one was.
-   * The lesson's own expectation can't be judged then.
-   */
+  /** The violation to report for an assertion or exception with which the test itself ended. */
   public Finding expectationFailed(String text) {
-    return brokenLaws.isEmpty() ? finding(Rules.LESSON.id(), text) : brokenLaws.get(0);
+    return ViolationStages.atAssertion(finding(Rules.LESSON.id(), text), brokenLaws);
   }
 
   /** Ends the lesson if a rule was broken. */
@@ -261,14 +264,8 @@ public final class Supervisor implements Consumer<TraceEvent> {
     PeerFault fault = world().fault();
     if (fault != null && !faultReported) {
       faultReported = true;
-      Finding failed =
-          finding(fault.fault().rule(), fault.fault().text())
-              .at(fault.at(), fault.peer())
-              .shownBy(FaultEvidence.select(fault, events), where(fault))
-              .because(fault.fault().cause());
-      boolean full = Cause.TOO_MANY_WAIT.id().equals(failed.cause());
-      findings.add(full ? inspector().explainTaskLimit(failed) : failed);
-    }
+      findings.add(stages().atFault(HostViolations.ofFault(fault, events, hosts, world())));
+}
     for (Finding finding : findings) {
       if (finding.severity() != Severity.ADVICE) {
         throw new LessonFailed(finding);
@@ -283,26 +280,6 @@ public final class Supervisor implements Consumer<TraceEvent> {
     } else if (load() > LONGEST_RUN) {
       throw new LessonFailed(inspector().eventLimitViolation());
     }
-  }
-
-  /**
-   * The line that the fault names, or the line at which the peer began its latest wait. A wrong
-   * answer of status has no line: a task that happens to wait then has no part in it.
-   */
-  private @Nullable String where(PeerFault fault) {
-    if (Cause.NO_HANDLER.id().equals(fault.fault().cause())) {
-      RunIndex run = new RunIndex(events); // The receiver ran no line, so name the sender's.
-      return run.event(fault.at()).flatMap(run::request).map(TraceEvent::at).orElse(null);
-    }
-    if (fault.fault().where() != null || !fault.fault().rule().equals(HostRules.BUSY_LOOP.id())) {
-      return fault.fault().where();
-    }
-    return hosts.get(fault.peer()).waiting().stream()
-        .filter(task -> task.sinceMicros() == world().now())
-        .map(WaitingTask::at)
-        .filter(Objects::nonNull)
-        .reduce((earlier, later) -> later)
-        .orElse(null);
   }
 
   private static Severity severity(String rule) {
@@ -404,10 +381,8 @@ public final class Supervisor implements Consumer<TraceEvent> {
     // A rule that a peer broke by staying silent names the cause better than its consequence does.
     checks.settled();
     check();
-    Finding late = late(rule, bound, awaited, began, busy);
-    boolean restarts = events.stream().anyMatch(TraceEvent.Restart.class::isInstance);
-    fail(restarts ? CrashExplainer.explain(late, header, events) : late);
-  }
+    fail(stages().atDeadline(late(rule, bound, awaited, began, busy)));
+}
 
   private Finding late(
       String rule, Duration bound, WaitCondition awaited, int began, boolean busy) {
@@ -431,18 +406,12 @@ public final class Supervisor implements Consumer<TraceEvent> {
     if (isStallSkipped()) {
       return late.followedByAside("Run this test alone to have the cause searched for");
     }
-    return inspector()
-        .explain(late, awaited.instance(), awaited.node(), busy ? began : TraceEvent.NONE);
+    return stages().atStall(late, awaited, busy ? began : TraceEvent.NONE);
   }
 
-  /** Adds to a violation that is a stall what the nodes' tasks wait for now. */
-  public Finding withTasks(Finding finding) {
-    if (isStallSkipped()) {
-      return finding;
-    }
-    return missed == null
-        ? inspector().withTasks(finding, TraceEvent.NONE, TraceEvent.NONE)
-        : inspector().withTasks(finding, missed.instance(), missed.node());
+  /** The stages that explain this run's violations. */
+  public ViolationStages stages() {
+    return new ViolationStages(this, world(), inspector(), lab);
   }
 
   private RunInspector inspector() {
