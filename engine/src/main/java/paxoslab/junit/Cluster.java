@@ -20,8 +20,11 @@ import paxoslab.scenario.Supervisor;
 import paxoslab.scenario.WaitCondition;
 import paxoslab.sim.World;
 import paxoslab.trace.RunIndex;
-import paxoslab.trace.TraceEvent.Call;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.PeerAnswer;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Encoder;
 import paxoslab.wire.Value;
@@ -117,17 +120,17 @@ public final class Cluster extends LessonNetwork {
     /** Its answer to {@code status(seq)}. */
     public Fate fate(int seq) {
       player.runUnconditionally(() -> world.watch(seq));
-      reads("status", result -> result.peer() == index && result.seq() == seq);
+      reads(StatusIs.class, result -> result.peer() == index && result.seq() == seq);
       return world().knowledge().fate(index, seq);
     }
 
     public int min() {
-      reads("min", result -> result.peer() == index);
+      reads(MinIs.class, result -> result.peer() == index);
       return world().knowledge().min(index);
     }
 
     public int max() {
-      reads("max", result -> result.peer() == index);
+      reads(MaxIs.class, result -> result.peer() == index);
       return world().knowledge().max(index);
     }
   }
@@ -169,7 +172,7 @@ public final class Cluster extends LessonNetwork {
   /** The number of peers that report the instance as chosen. */
   public int decidedCount(int seq) {
     player.runUnconditionally(() -> world.watch(seq));
-    reads("status", result -> result.isChosen() && result.seq() == seq);
+    reads(StatusIs.class, result -> result.isChosen() && result.seq() == seq);
     return world().knowledge().chosenCount(seq);
   }
 
@@ -229,9 +232,8 @@ public final class Cluster extends LessonNetwork {
 
   /** The highest instance that the test has started at any peer, or -1. */
   public int highestStarted() {
-    return RunIndex.eventsOfType(supervisor().events(), Call.class)
-        .filter(call -> call.op().equals("start"))
-        .mapToInt(Call::seq)
+    return RunIndex.eventsOfType(supervisor().events(), Start.class)
+        .mapToInt(Start::seq)
         .max()
         .orElse(-1);
   }
@@ -264,28 +266,29 @@ public final class Cluster extends LessonNetwork {
   public void expectValue(int seq, Object expected) {
     Value decided = decision(seq).orElse(null);
     Value wanted = Encoder.encode(expected);
-    expect(
-        wanted.equals(decided),
-        Rules.LESSON.id(),
-        "instance "
-            + seq
-            + " decided "
-            + Brief.beside(decided, wanted)
-            + ", but the test expects "
-            + Brief.beside(wanted, decided));
+    if (!wanted.equals(decided)) {
+      unexpected(
+          "decided-value",
+          "instance " + seq + " decided " + Brief.beside(decided, wanted),
+          "but the test expects " + Brief.beside(wanted, decided));
+    }
   }
 
   /** Expects that no peer knows a decision. */
   public void expectUndecided(int seq) {
     int decided = decidedCount(seq);
-    expect(
-        decided == 0,
-        Rules.LESSON.id(),
-        "instance "
-            + seq
-            + " is decided at "
-            + decided
-            + " peers, although no majority could communicate");
+    if (decided != 0) {
+      unexpected(
+          "undecided",
+          "instance " + seq + " is decided at " + decided + " peers",
+          "although no majority could communicate");
+    }
+  }
+
+  private void unexpected(String key, String fact, String clause) {
+    if (!player.isPartial()) {
+      supervisor().expectationFailed(supervisor().unexpected(key, fact, clause));
+    }
   }
 
   /** Expects at most this many requests to other peers since an earlier count. */
@@ -377,18 +380,17 @@ public final class Cluster extends LessonNetwork {
 
   /** The value that the peers agree on, if any of them reports it as chosen. */
   public Optional<Value> decision(int seq) {
-    reads("status", result -> result.isChosen() && result.seq() == seq);
+    reads(StatusIs.class, result -> result.isChosen() && result.seq() == seq);
     return IntStream.range(0, names.size())
         .mapToObj(peer -> world().knowledge().value(peer, seq))
         .flatMap(Optional::stream)
         .findFirst();
   }
 
-  private void reads(String method, Predicate<Result> which) {
+  private <R extends PeerAnswer> void reads(Class<R> type, Predicate<R> which) {
     supervisor()
         .lastRead()
-        .recordRead(
-            event -> event instanceof Result it && it.op().equals(method) && which.test(it));
+        .recordRead(event -> type.isInstance(event) && which.test(type.cast(event)));
   }
 
   /** Makes the calls of {@code start} that still wait. */

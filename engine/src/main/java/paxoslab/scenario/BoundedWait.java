@@ -12,7 +12,6 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.rules.RuleEntry;
-import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.sim.Channel;
 import paxoslab.sim.World;
@@ -56,12 +55,13 @@ record BoundedWait(
     if (!awaited.getAsBoolean() && !partial) {
       boolean tooManyEvents = supervisor.load() - loadBefore > MAX_EVENTS;
       if (testMayBeWrong && noPeerReachedMajority(supervisor.events(), firstEvent, world.peers())) {
+        Finding cutOff =
+            supervisor.unexpected(
+                "no-majority",
+                awaited.missing(),
+                "but no node's messages reached a majority while the test waited");
         throw new LessonFailed(
-            supervisor.finding(
-                Rules.LESSON.id(),
-                awaited.missing()
-                    + ", but no node's messages reached a majority while the test waited: heal the"
-                    + " network first, or wait for less"));
+            cutOff.saying(cutOff.text() + ": heal the network first, or wait for less"));
       }
       supervisor.missed(rule, waited(awaited, startTime), awaited, firstEvent, tooManyEvents);
     }

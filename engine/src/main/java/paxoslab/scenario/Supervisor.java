@@ -17,14 +17,12 @@ import paxoslab.check.Checks;
 import paxoslab.check.ballots.LivelockDetector;
 import paxoslab.check.ballots.RoundFloodDetector;
 import paxoslab.check.paxos.Causality;
-import paxoslab.check.restart.CrashExplainer;
 import paxoslab.config.Nearest;
 import paxoslab.host.Effect;
 import paxoslab.host.Host;
 import paxoslab.host.WaitingTask;
 import paxoslab.lab.InstalledLab;
 import paxoslab.localize.RunInspector;
-import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
@@ -34,10 +32,10 @@ import paxoslab.sim.Knowledge;
 import paxoslab.sim.PeerFault;
 import paxoslab.sim.PollingMeter;
 import paxoslab.sim.World;
+import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
-import paxoslab.trace.RunIndex;
-import paxoslab.trace.TextOnlyFindings;
+import paxoslab.trace.Summary;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Messages;
@@ -61,7 +59,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private final RoundFloodDetector hurried = new RoundFloodDetector();
   private final ReplicationAllowance base;
   private final List<Host> hosts;
- private final @Nullable InstalledLab lab;
+  private final @Nullable InstalledLab lab;
   private @Nullable World world;
   private IntPredicate able = peer -> true;
   private final int mostEvents;
@@ -99,7 +97,8 @@ public final class Supervisor implements Consumer<TraceEvent> {
       Set<String> noted,
       @Nullable InstalledLab lab) {
     this.header = header;
-    this.hosts = hosts; this.lab = lab;
+    this.hosts = hosts;
+    this.lab = lab;
     this.mostEvents = mostEvents;
     this.noted = noted;
     this.base = new ReplicationAllowance(header);
@@ -265,7 +264,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
     if (fault != null && !faultReported) {
       faultReported = true;
       findings.add(stages().atFault(HostViolations.ofFault(fault, events, hosts, world())));
-}
+    }
     for (Finding finding : findings) {
       if (finding.severity() != Severity.ADVICE) {
         throw new LessonFailed(finding);
@@ -356,6 +355,19 @@ public final class Supervisor implements Consumer<TraceEvent> {
     check();
   }
 
+  /**
+   * A failed expectation of the test API, whose text and headline is a fact with the clause that
+   * makes it wrong.
+   *
+   * @param key names the expectation, so that a report groups its failures
+   */
+  public Finding unexpected(String key, String fact, String clause) {
+    String text = fact + ", " + clause;
+    String brief = text.length() <= Summary.MAX_BRIEF_LENGTH ? text : fact;
+    Finding failed = Finding.of(Rules.LESSON, text).at(world().latestEvent(), TraceEvent.NONE);
+    return failed.headed(text, brief).with(Facts.NONE.withKey(key));
+  }
+
   /** A finding of the scenario itself, at the latest event. */
   public Finding finding(String rule, String text) {
     return finding(rule, text, TraceEvent.NONE);
@@ -365,9 +377,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
   public Finding finding(String rule, String text, int peer) {
     int at = world == null ? TraceEvent.NONE : world.latestEvent();
     Finding finding = new Finding(rule, severity(rule), at, peer, text, List.of(), null);
-    return finding.kind() == Finding.Kind.EXPECTATION
-        ? TextOnlyFindings.inferFactsAndSummary(finding, header, new RunIndex(events))
-        : finding;
+    return finding.kind() == Finding.Kind.EXPECTATION ? TestAssertions.describe(finding) : finding;
   }
 
   /**
@@ -382,7 +392,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
     checks.settled();
     check();
     fail(stages().atDeadline(late(rule, bound, awaited, began, busy)));
-}
+  }
 
   private Finding late(
       String rule, Duration bound, WaitCondition awaited, int began, boolean busy) {

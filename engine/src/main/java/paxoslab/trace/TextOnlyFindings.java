@@ -18,9 +18,8 @@ import paxoslab.trace.Finding.Step;
  * Infers the structured {@link Facts} and the {@link Summary} of a violation from its English text,
  * using regular expressions.
  *
- * <p>Most checks supply both themselves. Only the text is available for a lab's invariant ({@code
- * Law}) that doesn't declare its facts, for a test's own failed expectation, and in an older trace
- * file. No other class may parse a violation's text.
+ * <p>Only {@link TraceReader} may use it, for a violation that an earlier version stored without
+ * them. No other class may parse a violation's text.
  */
 public final class TextOnlyFindings {
   /** A lookahead that succeeds outside quoted values, where an even number of quotes follows. */
@@ -49,8 +48,6 @@ public final class TextOnlyFindings {
 
   private static final Pattern LOG_INDEX = Pattern.compile("(?i)entry (\\d{1,9})");
   private static final Pattern MENTIONS_VOTES = Pattern.compile("majority|votes|only");
-
-  // The remaining patterns match the wording and rule ids of earlier versions.
 
   /** Details that only the terminal shows, such as " (event 12)" or " A change at …". */
   private static final Pattern ASIDE =
@@ -81,8 +78,7 @@ public final class TextOnlyFindings {
     return lastNumber(EVENT_ID, finding.text()).map(adapted::lineRanAt).orElse(adapted);
   }
 
-  /** Returns the violation with an inferred summary, and leaves its facts unchanged. */
-  public static Finding inferSummary(Finding finding, Header header, RunIndex run) {
+  private static Finding inferSummary(Finding finding, Header header, RunIndex run) {
     String text = finding.text();
     String headline = headline(text);
     Summary summary =
