@@ -1,6 +1,5 @@
 package paxoslab.junit;
 
-import java.util.NoSuchElementException;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Decoder;
@@ -33,12 +32,12 @@ public final class Answer<R> {
   /**
    * The result; null if the student's client returned null.
    *
-   * @throws NoSuchElementException if the operation isn't complete
+   * @throws IncompleteOperationException if the operation isn't complete
    */
   @SuppressWarnings({"unchecked", "NullAway"}) // the test's author knows the result's type
   public R get() {
     if (!complete) {
-      throw new NoSuchElementException("the operation isn't complete");
+      throw new IncompleteOperationException("operation");
     }
     onRead.accept(completionEventId);
     return (R) value;

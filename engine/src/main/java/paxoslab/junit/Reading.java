@@ -1,6 +1,5 @@
 package paxoslab.junit;
 
-import java.util.NoSuchElementException;
 import org.jspecify.annotations.Nullable;
 import paxoslab.wire.Value;
 
@@ -21,11 +20,11 @@ public final class Reading {
   /**
    * The value that was read.
    *
-   * @throws NoSuchElementException if the get isn't complete
+   * @throws IncompleteOperationException if the get isn't complete
    */
   public String value() {
     if (value == null) {
-      throw new NoSuchElementException("the get isn't complete");
+      throw new IncompleteOperationException("get");
     }
     return value;
   }

@@ -37,7 +37,7 @@ public record FailureStack(List<String> student, List<StackTraceElement> test) {
             .toList());
   }
 
-  private static String packageOf(StackTraceElement frame) {
+  static String packageOf(StackTraceElement frame) {
     return frame.getClassName().substring(0, Math.max(0, frame.getClassName().lastIndexOf('.')));
   }
 

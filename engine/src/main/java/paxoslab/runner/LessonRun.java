@@ -1,19 +1,13 @@
 package paxoslab.runner;
 
-import paxoslab.scenario.HostViolations;
 import java.lang.ref.Reference;
-import java.lang.reflect.UndeclaredThrowableException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.NoSuchElementException;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.explore.RunResult;
 import paxoslab.host.CarrierPool;
@@ -33,17 +27,16 @@ import paxoslab.junit.LessonInvocation;
 import paxoslab.localize.replay.ReplayableRun;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
+import paxoslab.scenario.HostViolations;
 import paxoslab.scenario.LessonFailed;
 import paxoslab.scenario.RunAbandoned;
 import paxoslab.scenario.ScriptPlayer;
 import paxoslab.scenario.Supervisor;
-import paxoslab.scenario.TwinCheck;
 import paxoslab.sim.Choices;
 import paxoslab.sim.PeerSeeds;
 import paxoslab.sim.RecordedStimulus;
 import paxoslab.sim.World;
 import paxoslab.solution.Solution;
-import paxoslab.solution.SolutionException;
 import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -284,9 +277,9 @@ final class LessonRun implements ReplayableRun {
       findings.add(failure);
     }
     return supervisor.stages().afterRun(findings);
-}
+  }
 
-private SeedRun buildResult(World world, Supervisor supervisor, List<Finding> findings) {
+  private SeedRun buildResult(World world, Supervisor supervisor, List<Finding> findings) {
     Trace trace =
         new Trace(
             header.withScenarios(scenarioSpans), choices.made(), supervisor.events(), findings);
@@ -352,6 +345,7 @@ private SeedRun buildResult(World world, Supervisor supervisor, List<Finding> fi
    */
   private @Nullable Finding runAndCatchFailure(
       World world, Supervisor supervisor, List<Host> hosts) {
+    TestExceptions exceptions = new TestExceptions(lesson);
     try {
       runTest(world, supervisor);
       return null;
@@ -359,7 +353,7 @@ private SeedRun buildResult(World world, Supervisor supervisor, List<Finding> fi
       return e.finding();
     } catch (StuckTaskException e) {
       return HostViolations.ofStuckTask(e, hosts, world);
-} catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError e) {
       if (ThreadRefusedException.isRefusal(e)) {
         throw new ThreadRefusedException();
       }
@@ -367,7 +361,8 @@ private SeedRun buildResult(World world, Supervisor supervisor, List<Finding> fi
           .finding(HostRules.RUN_LIMITS.id(), NodeLimits.fullHeapMessage())
           .because(Cause.MEMORY_FILLED.id());
     } catch (TestLoopLimit.Exceeded e) {
-      return supervisor.finding(HostRules.RUN_LIMITS.id(), e.getMessage() + lineOfTest(e));
+      return supervisor.finding(
+          HostRules.RUN_LIMITS.id(), e.getMessage() + exceptions.lineOfTest(e));
     } catch (LostHostException e) {
       return HostViolations.ofLostProcess(e, world);
     } catch (RunAbandoned e) {
@@ -376,53 +371,21 @@ private SeedRun buildResult(World world, Supervisor supervisor, List<Finding> fi
       // A partial run omits steps or messages, so the test's own expectations need not hold.
       return choices.isPartial()
           ? null
-          : supervisor.expectationFailed(describeException(e, "it failed"));
+          : supervisor.expectationFailed(exceptions.describeAssertion(e));
     } catch (RuntimeException | Error e) {
       checkpoint.run(); // A cancelled test has not failed.
-      // The test may rely on a step that was left out, or on an expectation that wasn't checked.
-      boolean isThrownByTest =
-          e instanceof NoSuchElementException
-              || (isWrittenByUser() && !(e instanceof SolutionException || e instanceof Error));
-      if (choices.isPartial() && isThrownByTest) {
+      if (choices.isPartial() && exceptions.mayFollowFromOmission(e)) {
         return null;
-      } else if (!isWrittenByUser()) {
-        throw e;
+      } else if (!exceptions.isWrittenByUser()
+          || (choices.isPartial() && exceptions.isSimulatorBug(e))) {
+        throw e; // As a violation it would go unseen, because the shrinker discards such a run.
       }
-      // The exception for an unusable model or class already describes the problem.
-      return supervisor.expectationFailed(
-          e instanceof SolutionException
-              ? String.valueOf(e.getMessage())
-              : "the test itself ended with " + describeException(e, /* defaultMessage= */ ""));
+      return supervisor.expectationFailed(exceptions.describeException(e));
     }
   }
 
   /** The name of the test's lab as a {@link Header} stores it, which is empty for Paxos. */
   private static String labOf(LessonMethod lesson) {
     return lesson.lab() == null ? "" : lesson.lab().name();
-  }
-
-  /** True for a test by a student, an instructor or a lab's author. */
-  private boolean isWrittenByUser() {
-    return lesson.isOwn() || lesson.lab() != null;
-  }
-
-  /** Describes an exception in one line, with its position if the user wrote the test. */
-  private String describeException(Throwable thrown, String defaultMessage) {
-    Throwable cause = thrown.getCause();
-    Throwable e = thrown instanceof UndeclaredThrowableException && cause != null ? cause : thrown;
-    String message = Objects.toString(e.getMessage(), defaultMessage).strip();
-    String text = e instanceof AssertionError ? "" : e.getClass().getSimpleName();
-    text += (text.isEmpty() || message.isEmpty() ? "" : ": ") + message;
-    return text.replaceAll("\\s*\\R\\s*", "; ") + lineOfTest(e);
-  }
-
-  /** A suffix such as {@code " (MyTest.java:12)"}; empty unless the stack shows a user's test. */
-  private String lineOfTest(Throwable e) {
-    String type = lesson.method().getDeclaringClass().getName();
-    Optional<StackTraceElement> line =
-        Stream.of(e.getStackTrace())
-            .filter(frame -> isWrittenByUser() && frame.getClassName().startsWith(type))
-            .findFirst();
-    return line.map(at -> " (%s:%d)".formatted(at.getFileName(), at.getLineNumber())).orElse("");
   }
 }
