@@ -14,7 +14,7 @@ import paxoslab.trace.Finding.Kind;
 import paxoslab.trace.Sentence;
 import paxoslab.trace.Summary;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Return;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
@@ -274,7 +274,7 @@ public final class ViolationHeadline {
     if ((finding.kind() != Kind.WRONG_ANSWER
             && (finding.kind() != Kind.REPEATED || finding.law() != null))
         || (finding.cause() != null && ID_MIXUP_CAUSES.contains(finding.cause()))
-        || !(index.event(finding.at()).orElse(null) instanceof Result wrong)) {
+        || !(index.event(finding.at()).orElse(null) instanceof Return wrong)) {
       return Optional.empty();
     }
     Value actual = wrong.value();

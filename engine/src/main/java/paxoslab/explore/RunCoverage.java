@@ -62,8 +62,8 @@ final class RunCoverage {
       recordIf(RequiredCoverage.REPLY_LOST, drop.why() != TraceEvent.Why.DEAD);
     } else if (event instanceof TraceEvent.Restart) {
       situations.add(RequiredCoverage.CAME_BACK);
-    } else if (event instanceof TraceEvent.Call call && call.value() != null && !call.isStores()) {
-      ownValueByPeer[call.peer()] = call.value();
+    } else if (event instanceof TraceEvent.Start start) {
+      ownValueByPeer[start.peer()] = start.value();
     }
   }
 

@@ -1,7 +1,5 @@
 package paxoslab.explore;
 
-import paxoslab.trace.TraceEvent;
-import paxoslab.trace.Finding;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +21,9 @@ import paxoslab.sim.RecordedStimulus;
 import paxoslab.sim.Rule;
 import paxoslab.sim.World;
 import paxoslab.solution.Solution;
+import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
+import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Value;
 
 /**
@@ -351,12 +351,13 @@ public final class ScheduleRunner {
     }
 
     private Finding undecidedViolation(World world) {
-      String text = "instance %d is decided at %d of %d peers %d s after the network healed"
-                .formatted(
-                    SEQ,
-                    world.knowledge().chosenCount(SEQ),
-                    scope.peers(),
-                    (world.now() - healedAt) / 1_000_000);
+      String text =
+          "instance %d is decided at %d of %d peers %d s after the network healed"
+              .formatted(
+                  SEQ,
+                  world.knowledge().chosenCount(SEQ),
+                  scope.peers(),
+                  (world.now() - healedAt) / 1_000_000);
       int lastEvent = recorder.events.size() - 1;
       return Finding.of(Rules.DECIDES_AFTER_HEAL, text)
           .at(lastEvent, TraceEvent.NONE)

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
@@ -144,8 +145,16 @@ public final class Shrinker {
   /** The length of all strings that applications proposed or wrote. */
   public static long valueCharacters(Trace trace) {
     return RunIndex.eventsOfType(trace.events(), TraceEvent.Call.class)
-        .mapToLong(call -> call.value() instanceof Value.Text text ? text.text().length() : 0)
+        .mapToLong(call -> valueOf(call) instanceof Value.Text text ? text.text().length() : 0)
         .sum();
+  }
+
+  private static @Nullable Value valueOf(TraceEvent.Call call) {
+    return switch (call) {
+      case TraceEvent.Start start -> start.value();
+      case TraceEvent.Invoke invoke -> invoke.value();
+      case TraceEvent.Done _ -> null;
+    };
   }
 
   /**

@@ -1,7 +1,5 @@
 package paxoslab.explore;
 
-import paxoslab.sim.PeerFault;
-import paxoslab.scenario.HostViolations;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -16,8 +14,9 @@ import paxoslab.host.LostHostException;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.host.StuckTaskException;
-import paxoslab.rules.HostRules;
+import paxoslab.scenario.HostViolations;
 import paxoslab.sim.Choices;
+import paxoslab.sim.PeerFault;
 import paxoslab.sim.PeerSeeds;
 import paxoslab.sim.Picker;
 import paxoslab.sim.RecordedStimulus;
@@ -103,14 +102,15 @@ final class SolutionPeers {
         IntStream.range(0, names.size()).mapToObj(peer -> PeerSeeds.derive(seed, peer)).toList();
     List<Host> hosts = factory.hosts(stage, nodeList, seeds, ClassCopy.ANY);
     World world = new World(stage, hosts, hosts.size(), choices, recorder, picker);
-try (world) {
+    try (world) {
       recorder.attachTo(world);
       world.listen(stimulus -> listener.accept(stimulus, world.nextEvent()));
       // Scheduling this call, instead of making it directly, saves a thread switch.
       world.at(0, world::begin);
       scenario.accept(world);
       PeerFault fault = world.fault();
-if (fault != null) { recorder.reportViolation(HostViolations.ofFault(fault, recorder.events, hosts, world));
+      if (fault != null) {
+        recorder.reportViolation(HostViolations.ofFault(fault, recorder.events, hosts, world));
       }
     } catch (StuckTaskException e) {
       recorder.reportViolation(HostViolations.ofStuckTask(e, hosts, world));

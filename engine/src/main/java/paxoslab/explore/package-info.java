@@ -7,7 +7,8 @@
  * means resetting choices to their defaults.
  *
  * <p>Imports {@code check}, {@code check.ballots}, {@code diagnose}, {@code host}, {@code
- * host.local}, {@code rules}, {@code scenario}, {@code sim}, {@code solution}, {@code trace}, {@code wire}.
+ * host.local}, {@code rules}, {@code scenario}, {@code sim}, {@code solution}, {@code trace},
+ * {@code wire}.
  *
  * <pre>{@code
  * ShrinkResult shrunk = Shrinker.shrink(experiment, failing, budget);

@@ -7,10 +7,10 @@ import paxoslab.scenario.Supervisor;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Invoke;
 import paxoslab.trace.TraceEvent.Reply;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Return;
 
 /** Reports an operation that completed although its server could not reach a majority. */
 final class ReplyWithoutMajority {
@@ -19,16 +19,16 @@ final class ReplyWithoutMajority {
   /** The violation, with the server and line that replied to the client's latest operation. */
   static Finding finding(Supervisor supervisor, int client) {
     RunIndex index = new RunIndex(supervisor.events());
-    Result lastResult = null;
+    Return lastResult = null;
     Reply completingReply = null;
     Reply latestReply = null;
     for (TraceEvent event : supervisor.events()) {
-      if (event instanceof Call call && call.isStores() && call.peer() == client) {
+      if (event instanceof Invoke call && call.peer() == client) {
         // A reply to an earlier operation doesn't count for this one.
         latestReply = null;
       } else if (event instanceof DeliverReply arrival && arrival.to() == client) {
         latestReply = index.reply(arrival).orElseThrow();
-      } else if (event instanceof Result result && result.isStores() && result.peer() == client) {
+      } else if (event instanceof Return result && result.peer() == client) {
         lastResult = result;
         completingReply = latestReply;
       }

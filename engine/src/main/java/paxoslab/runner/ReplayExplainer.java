@@ -1,6 +1,5 @@
 package paxoslab.runner;
 
-import paxoslab.scenario.ViolationStages;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +11,7 @@ import paxoslab.explore.Shrinker;
 import paxoslab.localize.FaultLocalizer;
 import paxoslab.localize.ReplayableTest;
 import paxoslab.rules.Cause;
+import paxoslab.scenario.ViolationStages;
 import paxoslab.solution.ReferenceComparisons;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SourceLine;
@@ -104,18 +104,22 @@ final class ReplayExplainer {
     @Override
     public Trace addCause(Trace trace) {
       Finding failure = trace.failure().orElse(null);
-      if (failure == null || !canBeReplayedAlone(trace, failure) || alreadyExplained.contains(failure)) {
+      if (failure == null
+          || !canBeReplayedAlone(trace, failure)
+          || alreadyExplained.contains(failure)) {
         return trace;
       }
       Finding updated =
-          searchOrKeep(failure, () -> localizer.explain(budgetedTest(lesson, trace), trace, failure));
+          searchOrKeep(
+              failure, () -> localizer.explain(budgetedTest(lesson, trace), trace, failure));
       alreadyExplained.add(updated);
       return replaceFinding(trace, failure, updated);
     }
 
     @Override
     public Trace addBlamedLine(Trace trace) {
-      Finding failure = trace.failure().filter(finding -> finding.blamed().isPresent()).orElse(null);
+      Finding failure =
+          trace.failure().filter(finding -> finding.blamed().isPresent()).orElse(null);
       if (depth == Depth.BRIEF || failure == null || !canBeReplayedAlone(trace, failure)) {
         return trace;
       }
@@ -132,7 +136,8 @@ final class ReplayExplainer {
       }
       CopiedValueSearch search = new CopiedValueSearch(runs, effort, lesson, trace);
       Finding updated = searchOrKeep(failure, () -> search.explain(failure, depth.maxEvents));
-      if (alreadyExplained.contains(failure) || Cause.COPIES_COMPARED.id().equals(updated.cause())) {
+      if (alreadyExplained.contains(failure)
+          || Cause.COPIES_COMPARED.id().equals(updated.cause())) {
         alreadyExplained.add(updated);
       }
       return replaceFinding(trace, failure, updated);

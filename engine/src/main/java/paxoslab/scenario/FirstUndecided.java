@@ -1,7 +1,6 @@
 package paxoslab.scenario;
 
 import java.util.List;
-import paxoslab.api.Fate;
 import paxoslab.sim.World;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -60,8 +59,8 @@ public final class FirstUndecided implements WaitCondition {
     }
     // A peer that has crashed, or has forgotten the instance, no longer counts.
     boolean wasEverChosen =
-        RunIndex.eventsOfType(events, TraceEvent.Result.class)
-            .anyMatch(status -> status.seq() == firstUndecided && status.fate() == Fate.CHOSEN);
+        RunIndex.eventsOfType(events, TraceEvent.StatusIs.class)
+            .anyMatch(status -> status.seq() == firstUndecided && status.isChosen());
     if (!wasEverChosen) {
       return "No peer has reported instance %d as CHOSEN".formatted(firstUndecided);
     }

@@ -1,21 +1,21 @@
 package paxoslab.scenario;
 
-import paxoslab.trace.Finding;
-import paxoslab.sim.World;
-import paxoslab.rules.Rules;
-import paxoslab.rules.HostRules;
-import paxoslab.rules.Cause;
-import paxoslab.host.WaitingTask;
-import paxoslab.host.StuckTaskException;
-import paxoslab.host.LostHostException;
-import paxoslab.host.Host;
-import paxoslab.host.Effect;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.host.Effect;
+import paxoslab.host.Host;
+import paxoslab.host.LostHostException;
+import paxoslab.host.StuckTaskException;
+import paxoslab.host.WaitingTask;
+import paxoslab.rules.Cause;
+import paxoslab.rules.HostRules;
+import paxoslab.rules.Rules;
 import paxoslab.sim.PeerFault;
+import paxoslab.sim.World;
+import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
@@ -28,7 +28,8 @@ public final class HostViolations {
   private HostViolations() {}
 
   /** The violation for the fault that has ended a run whose hosts still exist. */
-  public static Finding ofFault(PeerFault fault, List<TraceEvent> events, List<Host> hosts, World world) {
+  public static Finding ofFault(
+      PeerFault fault, List<TraceEvent> events, List<Host> hosts, World world) {
     RunIndex run = new RunIndex(events);
     return describe(fault.fault())
         .at(fault.at(), fault.peer())
@@ -72,7 +73,9 @@ public final class HostViolations {
         .orElse(null);
   }
 
-  /** Where the fault happened, and the arrival of the service's request whose handler was running. */
+  /**
+   * Where the fault happened, and the arrival of the service's request whose handler was running.
+   */
   private static List<Integer> evidence(PeerFault fault, RunIndex run) {
 
     Optional<TraceEvent> request =

@@ -76,7 +76,7 @@ public final class LastRead {
    */
   private int placeOf(Finding failed, TraceEvent read) {
     List<TraceEvent> since = events.subList(read.id(), events.size());
-    boolean isState = read instanceof TraceEvent.Result result && !result.isStores();
+    boolean isState = read instanceof TraceEvent.PeerAnswer;
     boolean isOutdated =
         since.stream().anyMatch(ActiveFaults::isNetworkEvent)
             || (isState && since.get(since.size() - 1).t() > read.t());

@@ -17,18 +17,18 @@ public record PendingProposal(World world, String name, int node, int instance)
    */
   public static List<PendingProposal> all(World world, Supervisor supervisor) {
     Set<PendingProposal> proposals = new LinkedHashSet<>();
-    List<TraceEvent.Call> doneCalls = new ArrayList<>();
+    List<TraceEvent.Done> doneCalls = new ArrayList<>();
     for (TraceEvent event : supervisor.events()) {
       if (event instanceof TraceEvent.Kill) {
         proposals.removeIf(proposal -> proposal.node == event.peer());
-      } else if (event instanceof TraceEvent.Call call && call.op().equals("start")) {
+      } else if (event instanceof TraceEvent.Start call) {
         proposals.add(
             new PendingProposal(world, supervisor.name(call.peer()), call.peer(), call.seq()));
-      } else if (event instanceof TraceEvent.Call call && call.op().equals("done")) {
+      } else if (event instanceof TraceEvent.Done call) {
         doneCalls.add(call);
       }
     }
-    for (TraceEvent.Call done : doneCalls) {
+    for (TraceEvent.Done done : doneCalls) {
       proposals.removeIf(
           proposal -> proposal.node == done.peer() && proposal.instance <= done.seq());
     }

@@ -70,7 +70,9 @@ public final class ViolationStages {
     return inspector.explain(late, awaited.instance(), awaited.node(), floodedSince);
   }
 
-  /** A deadline may be missed because a restarted node has lost a write. Follows {@link #atStall}. */
+  /**
+   * A deadline may be missed because a restarted node has lost a write. Follows {@link #atStall}.
+   */
   Finding atDeadline(Finding late) {
     List<TraceEvent> events = supervisor.events();
     boolean restarts = events.stream().anyMatch(TraceEvent.Restart.class::isInstance);

@@ -76,7 +76,7 @@ class ShrinkerTest {
   }
 
   private static List<String> noteTexts(ShrinkResult shrunk) {
-    return shrunk.trace().events().stream().map(e -> ((TraceEvent.Note) e).text()).toList();
+    return shrunk.trace().events().stream().map(e -> ((TraceEvent.Caption) e).text()).toList();
   }
 
   /**
