@@ -59,28 +59,42 @@ public final class Law {
     void judge(Moment now, Q request, A reply);
   }
 
-  /**
-   * A check, and the kind of event and type of request that trigger it.
-   *
-   * @param skipsRepeats true if it is skipped when a node repeats a request
-   * @param requestCheck the check if it takes only a request or a written record; else null
-   * @param replyCheck the check if it also takes a reply; else null
-   */
-  record Clause(
-      Class<? extends TraceEvent> eventType,
-      Class<?> recordType,
-      boolean skipsRepeats,
-      @Nullable OfRequest<?> requestCheck,
-      @Nullable OfAnswer<?, ?> replyCheck) {
+  /** A check, and the kind of event and type of request that trigger it. */
+  sealed interface Clause {
+    Class<? extends TraceEvent> eventType();
+
+    Class<?> recordType();
+
+    /** True if it is skipped when a node repeats a request. */
+    boolean skipsRepeats();
+
     /** Checks a request of this clause's type. The reply is null unless one is sent or arrives. */
+    void check(Moment now, Object request, @Nullable Object reply);
+  }
+
+  /** A check that takes only a request or a written record. */
+  private record RequestClause(
+      Class<? extends TraceEvent> eventType, Class<?> recordType, boolean skipsRepeats, OfRequest<?> body)
+      implements Clause {
+    @Override
+    @SuppressWarnings("unchecked") // The request is of the record type.
+    public void check(Moment now, Object request, @Nullable Object reply) {
+      ((OfRequest<Object>) body).judge(now, request);
+    }
+  }
+
+  /** A check that also takes the reply. */
+  private record ReplyClause(Class<? extends TraceEvent> eventType, Class<?> recordType, OfAnswer<?, ?> body)
+      implements Clause {
+    @Override
+    public boolean skipsRepeats() {
+      return false;
+    }
+
+    @Override
     @SuppressWarnings("unchecked") // A lab's servers reply to a Request<A> with an A.
-    void check(Moment now, Object request, @Nullable Object reply) {
-      if (requestCheck != null) {
-        ((OfRequest<Object>) requestCheck).judge(now, request);
-      } else {
-        ((OfAnswer<Object, Object>) requireNonNull(replyCheck))
-            .judge(now, request, requireNonNull(reply));
-      }
+    public void check(Moment now, Object request, @Nullable Object reply) {
+      ((OfAnswer<Object, Object>) body).judge(now, request, requireNonNull(reply));
     }
   }
 
@@ -188,7 +202,7 @@ public final class Law {
    */
   public <Q extends Request<?>> Law sendsNew(Class<Q> type, OfRequest<? super Q> check) {
     clauses.add(
-        new Clause(Send.class, type, /* skipsRepeats= */ true, check, /* replyCheck= */ null));
+        new RequestClause(Send.class, type, /* skipsRepeats= */ true, check));
     return this;
   }
 
@@ -236,22 +250,18 @@ public final class Law {
       if (clause.recordType() != type) {
         continue;
       }
-      if (clause.requestCheck() != null) {
-        OfRequest<R> adapted =
+      switch (clause) {
+        case RequestClause _ -> {
+          OfRequest<R> adapted =
             (now, request) -> clause.check(now, convertRequest.apply(request), /* reply= */ null);
-        clauses.add(
-            new Clause(
-                clause.eventType(),
-                otherType,
-                clause.skipsRepeats(),
-                adapted,
-                /* replyCheck= */ null));
-      } else {
-        OfAnswer<R, B> adapted =
+          clauses.add(new RequestClause(clause.eventType(), otherType, clause.skipsRepeats(), adapted));
+        }
+        case ReplyClause _ -> {
+          OfAnswer<R, B> adapted =
             (now, request, reply) ->
-                clause.check(
-                    now, convertRequest.apply(request), convertReply.apply(request, reply));
-        addClause(clause.eventType(), otherType, adapted);
+                clause.check(now, convertRequest.apply(request), convertReply.apply(request, reply));
+          clauses.add(new ReplyClause(clause.eventType(), otherType, adapted));
+        }
       }
     }
     return this;
@@ -303,12 +313,12 @@ public final class Law {
   }
 
   private Law addClause(Class<? extends TraceEvent> when, Class<?> type, OfRequest<?> check) {
-    clauses.add(new Clause(when, type, /* skipsRepeats= */ false, check, /* replyCheck= */ null));
+    clauses.add(new RequestClause(when, type, /* skipsRepeats= */ false, check));
     return this;
   }
 
   private Law addClause(Class<? extends TraceEvent> when, Class<?> type, OfAnswer<?, ?> check) {
-    clauses.add(new Clause(when, type, /* skipsRepeats= */ false, /* requestCheck= */ null, check));
+    clauses.add(new ReplyClause(when, type, check));
     return this;
   }
 
