@@ -76,7 +76,7 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
       findings.add(finding.asAdvice());
       return;
     }
-    if (!isRuleEnabled.test(finding.rule())) {
+    if (!isEnabled(finding.rule())) {
       return;
     }
     findings.add(finding);
@@ -84,6 +84,11 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
       hasViolation = true;
       stop();
     }
+  }
+
+  /** False if violations of this rule are ignored. */
+  boolean isEnabled(String rule) {
+    return isRuleEnabled.test(rule);
   }
 
   /** True if the run was abandoned at the limit on events. */

@@ -255,7 +255,7 @@ public final class ExhaustiveSearch {
         // The run ended early, because it is redundant, too long or has failed. Record a late start
         // for the remaining proposers, which a replay would otherwise start at time 0.
         unstarted.stream()
-            .forEach(peer -> choices.record(ScheduleRunner.START_AT + peer, world.now() + 1));
+            .forEach(peer -> choices.record(ScheduleRun.START_AT + peer, world.now() + 1));
         return;
       }
       // If a peer has ended in a new state, see whether a timer sends another message.
@@ -383,7 +383,7 @@ public final class ExhaustiveSearch {
 
     private void start(int proposer, World world) {
       Value value = new Value.Text("v" + proposer);
-      long startTime = choices.record(ScheduleRunner.START_AT + proposer, world.now() + 1);
+      long startTime = choices.record(ScheduleRun.START_AT + proposer, world.now() + 1);
       unstarted.clear(proposer);
       world.at(startTime, () -> world.start(proposer, SEQ, value));
       recordMove(proposer, value, world);

@@ -105,7 +105,7 @@ class ArchitectureTest {
           "diagnose.service.NeedlessProposals",
           "diagnose.service.ClientRetries",
           "explore.RunCoverage",
-          "explore.ScheduleRunner",
+          "explore.ScheduleRun",
           "explore.Strategy",
           "host.Effect",
           "host.local.LocalHost",
