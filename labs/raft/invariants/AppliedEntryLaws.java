@@ -310,7 +310,9 @@ final class AppliedEntryLaws {
             headline("%s's reply lacks %s", now.node(), entries.shortName(place))
                 .detail(
                     "%s had sent it as entry %d, and the requests of term %d build on that entry",
-                    entries.firstSend(place).node(), place.index(), leaderTerms.getOrDefault(now.node(), 0))
+                    entries.firstSend(place).node(),
+                    place.index(),
+                    leaderTerms.getOrDefault(now.node(), 0))
                 .sentence(
                     "%s",
                     now.crashedSince(entries.firstSend(place))

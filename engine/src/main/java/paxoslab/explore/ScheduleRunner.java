@@ -1,37 +1,27 @@
 package paxoslab.explore;
 
-import paxoslab.explore.ScheduleRun.Mode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
-import paxoslab.api.Fate;
+import paxoslab.explore.ScheduleRun.Mode;
 import paxoslab.explore.Shrinker.Experiment;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.HostFactory;
 import paxoslab.host.WorkMeter;
 import paxoslab.host.local.LocalHosts;
-import paxoslab.rules.Rules;
-import paxoslab.sim.Channel;
 import paxoslab.sim.Choices;
-import paxoslab.sim.Latency;
 import paxoslab.sim.RecordedStimulus;
-import paxoslab.sim.Rule;
-import paxoslab.sim.World;
 import paxoslab.solution.Solution;
-import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Value;
 
 /**
- * Runs a solution's Paxos peers under a random schedule ({@link ScheduleRun}), in which several of them propose in one
- * instance. The seed determines the {@link Strategy}, the latencies and the faults. The {@link
- * Scope} gives the numbers of peers and proposers, whether peers crash, and a limit on ballots (0
- * for none).
+ * Runs a solution's Paxos peers under a random schedule ({@link ScheduleRun}), in which several of
+ * them propose in one instance. The seed determines the {@link Strategy}, the latencies and the
+ * faults. The {@link Scope} gives the numbers of peers and proposers, whether peers crash, and a
+ * limit on ballots (0 for none).
  *
  * <p>The trace records each random decision as a {@linkplain Choices choice}, so this class can
  * also replay a run, and shrink a failing one by replaying it with changed choices.
@@ -99,7 +89,8 @@ public final class ScheduleRunner {
 
   /** Runs with these choices; all others take their defaults. */
   public RunResult replay(long seed, Map<String, Long> choices, int maxEvents) {
-    return execute(seed, Choices.recorded(choices), maxEvents, Mode.REPLAY); }
+    return execute(seed, Choices.recorded(choices), maxEvents, Mode.REPLAY);
+  }
 
   private RunResult execute(long seed, Choices choices, int maxEvents, Mode mode) {
     CheckingRecorder recorder = new CheckingRecorder(peers.header(seed), isRuleEnabled, maxEvents);

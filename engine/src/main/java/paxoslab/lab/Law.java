@@ -74,7 +74,10 @@ public final class Law {
 
   /** A check that takes only a request or a written record. */
   private record RequestClause(
-      Class<? extends TraceEvent> eventType, Class<?> recordType, boolean skipsRepeats, OfRequest<?> body)
+      Class<? extends TraceEvent> eventType,
+      Class<?> recordType,
+      boolean skipsRepeats,
+      OfRequest<?> body)
       implements Clause {
     @Override
     @SuppressWarnings("unchecked") // The request is of the record type.
@@ -84,7 +87,8 @@ public final class Law {
   }
 
   /** A check that also takes the reply. */
-  private record ReplyClause(Class<? extends TraceEvent> eventType, Class<?> recordType, OfAnswer<?, ?> body)
+  private record ReplyClause(
+      Class<? extends TraceEvent> eventType, Class<?> recordType, OfAnswer<?, ?> body)
       implements Clause {
     @Override
     public boolean skipsRepeats() {
@@ -201,8 +205,7 @@ public final class Law {
    * faster for an invariant that learns nothing from them.
    */
   public <Q extends Request<?>> Law sendsNew(Class<Q> type, OfRequest<? super Q> check) {
-    clauses.add(
-        new RequestClause(Send.class, type, /* skipsRepeats= */ true, check));
+    clauses.add(new RequestClause(Send.class, type, /* skipsRepeats= */ true, check));
     return this;
   }
 
@@ -253,13 +256,15 @@ public final class Law {
       switch (clause) {
         case RequestClause _ -> {
           OfRequest<R> adapted =
-            (now, request) -> clause.check(now, convertRequest.apply(request), /* reply= */ null);
-          clauses.add(new RequestClause(clause.eventType(), otherType, clause.skipsRepeats(), adapted));
+              (now, request) -> clause.check(now, convertRequest.apply(request), /* reply= */ null);
+          clauses.add(
+              new RequestClause(clause.eventType(), otherType, clause.skipsRepeats(), adapted));
         }
         case ReplyClause _ -> {
           OfAnswer<R, B> adapted =
-            (now, request, reply) ->
-                clause.check(now, convertRequest.apply(request), convertReply.apply(request, reply));
+              (now, request, reply) ->
+                  clause.check(
+                      now, convertRequest.apply(request), convertReply.apply(request, reply));
           clauses.add(new ReplyClause(clause.eventType(), otherType, adapted));
         }
       }

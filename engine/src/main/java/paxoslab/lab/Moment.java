@@ -285,7 +285,7 @@ public final class Moment {
         .checks
         .candidateCauses
         .operation(context.event)
-        .map(TraceEvent.Call::op)
+        .map(TraceEvent.Invoke::op)
         .orElse("");
   }
 

@@ -36,9 +36,11 @@ import paxoslab.cli.common.Build;
 import paxoslab.config.ProjectRoot;
 import paxoslab.os.HeldFiles;
 import paxoslab.solution.Sources;
+import paxoslab.trace.TextOnlyFindings;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deaf;
 import paxoslab.trace.TraceEvent.Heal;
+import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.playback.Timeline;
 
 /** Which package may import which, and what only some classes may do. */
@@ -441,6 +443,17 @@ class ArchitectureTest {
         .callMethod(Files.class, "delete", Path.class)
         .orShould()
         .callMethod(Files.class, "deleteIfExists", Path.class)
+        .check(main);
+  }
+
+  @Test
+  void onlyTheTraceReaderInfersFromAViolationsText() {
+    noClasses()
+        .that()
+        .doNotBelongToAnyOf(TraceReader.class, TextOnlyFindings.class)
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(TextOnlyFindings.class)
         .check(main);
   }
 
