@@ -14,7 +14,6 @@ import paxoslab.api.KvResult;
 import paxoslab.api.PutArgs;
 import paxoslab.api.PutReply;
 import paxoslab.api.Request;
-import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Invoke;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
@@ -130,11 +129,6 @@ public final class StoreText {
   }
 
   /** Formats an application's call to a client: {@code append(k, "a")}. */
-  @Deprecated
-  public static String call(TraceEvent.Call call) {
-    return call((Invoke) call);
-  }
-
   public static String call(Invoke call) {
     // A call stores its first string as the key, but a sole argument may be a value: write("a").
     boolean hasKey = call.arguments().size() > 1 || call.op().equals("get");

@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import paxoslab.explore.LiveStep;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
-import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -118,7 +118,7 @@ public record ManualRunCaptions(String heading, String detail) {
   /** The peers that have learned the value of instance 0. */
   private static List<Integer> learners(Timeline run) {
     BitSet results =
-        run.where(e -> e instanceof Result result && result.isChosen() && result.seq() == 0);
+        run.where(e -> e instanceof StatusIs result && result.isChosen() && result.seq() == 0);
     return results.stream().map(run::lane).distinct().sorted().boxed().toList();
   }
 
@@ -179,9 +179,8 @@ public record ManualRunCaptions(String heading, String detail) {
     int first = firstNewEvent(run);
     Timeline timeline = run.timeline();
     return first < timeline.size()
-        && timeline.event(first) instanceof Call call
-        && call.value() != null
-        && call.seq() == 0;
+        && timeline.event(first) instanceof TraceEvent.Start start
+        && start.seq() == 0;
   }
 
   /**

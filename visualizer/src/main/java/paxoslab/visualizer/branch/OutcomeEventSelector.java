@@ -195,8 +195,7 @@ final class OutcomeEventSelector {
   /** In Paxos, adds the starts and the accepts, which show where the boxes' values come from. */
   private void addOriginsOfValues(BitSet kept, int end) {
     for (int i = divergence; i < end && run.isPaxosAlone(); i++) {
-      if (run.carries(i) instanceof AcceptArgs
-          || (run.event(i) instanceof TraceEvent.Call call && call.op().equals("start"))) {
+      if (run.carries(i) instanceof AcceptArgs || run.event(i) instanceof TraceEvent.Start) {
         kept.set(i);
       }
     }

@@ -93,7 +93,7 @@ public final class ClusterHeadlines {
     } else if (event instanceof TraceEvent.Restart) {
       return Optional.of(run.laneName(lane) + " restarts");
     } else if (event instanceof TraceEvent.Note note && note.peer() != TraceEvent.NONE) {
-      return Optional.of(run.laneName(lane) + " " + note.shown());
+      return Optional.of(run.laneName(lane) + " " + note.shown(run::laneName));
     } else if (event instanceof TraceEvent.Heal) {
       return Optional.of("The network heals");
     } else if (event instanceof TraceEvent.Partition) {

@@ -303,13 +303,13 @@ final class ArrowLabels extends DiagramPainter {
             .filter(i -> plan.isKept(i) && plan.inShort(i).isEmpty())
             .mapToObj(timeline::event)
             .anyMatch(event ->
-                event instanceof TraceEvent.Result result
+                event instanceof TraceEvent.StatusIs result
                     && result.isChosen()
                     && announces(start, result));
   }
 
   /** True if a message announces the learned value. A buggy peer may announce a different one. */
-  private boolean announces(int sent, TraceEvent.Result learned) {
+  private boolean announces(int sent, TraceEvent.StatusIs learned) {
     return timeline.matter().requestMessage(sent) instanceof ChooseArgs choose
         && choose.seq() == learned.seq()
         && Objects.equals(choose.v(), learned.value());

@@ -343,7 +343,8 @@ final class BallotArrows extends DiagramPainter {
   private void label(Arrow request) {
     boolean isNamedByCall =
         request.phase() == Phase.FORGET
-            && timeline.event(timeline.firstOfStep(request.start())) instanceof TraceEvent.Call call
+            && timeline.event(timeline.firstOfStep(request.start()))
+                instanceof TraceEvent.PeerCall call
             && call.seq() == timeline.matter().instance(request.start())
             && plan.isKept(timeline.firstOfStep(request.start()));
     boolean isNamedByWhatIf =

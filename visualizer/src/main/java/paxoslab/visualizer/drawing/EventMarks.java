@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import paxoslab.rules.HostRules;
-import paxoslab.topology.FaultNote;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -116,14 +115,14 @@ final class EventMarks extends DiagramPainter {
     }
     boolean past = i <= plan.present() && plan.isLit(i);
     int text = past ? theme.text() : theme.faint(theme.text(), 0.3);
-    boolean completes = e instanceof TraceEvent.Result r && r.isStores();
+    boolean completes = e instanceof TraceEvent.Return;
     boolean barred = Operations.isCallOrResult(e) && plan.hasBars(); // Its bar begins or ends here.
     if (!barred && (e instanceof TraceEvent.Call || completes)) {
       boolean isIdle = plan.isReplay() && isIdleStart(i);
       drawSquare(sketch, at, text, completes || isIdle);
-      if (e instanceof TraceEvent.Call call && !call.isStores() && !plan.hasDisc(i)) {
+      if (e instanceof TraceEvent.PeerCall && !plan.hasDisc(i)) {
         legend.sign(
-            isIdle ? "repeated or late start" : call.op().equals("done") ? "done()" : call.op(),
+            isIdle ? "repeated or late start" : e instanceof TraceEvent.Done ? "done()" : "start",
             (page, centre) -> drawSquare(page, centre, theme.text(), isIdle));
       }
     } else if (hasDiamond(i)) {
@@ -211,7 +210,7 @@ final class EventMarks extends DiagramPainter {
     if (event instanceof TraceEvent.Disk) {
       return !plan.inShort(index).isEmpty();
     } else if (protocol.drawsVoteBoxes()) {
-      return event instanceof TraceEvent.Result result && ForgettingTracker.isMinAboveZero(result);
+      return ForgettingTracker.isMinAboveZero(event);
     } else if (event instanceof TraceEvent.Reply reply && reply.from() != reply.to()) {
       return true;
     }
@@ -227,7 +226,7 @@ final class EventMarks extends DiagramPainter {
   }
 
   static boolean chosen(TraceEvent e) {
-    return e instanceof TraceEvent.Result r && r.isChosen();
+    return e instanceof TraceEvent.StatusIs r && r.isChosen();
   }
 
   void drawRuler() {
@@ -299,7 +298,7 @@ final class EventMarks extends DiagramPainter {
       return;
     }
     if (!protocol.instancePrefix(0, plan.manyInstances()).isEmpty()
-        && (hasDiamond(i) || (e instanceof TraceEvent.Call call && call.op().equals("start")))) {
+        && (hasDiamond(i) || e instanceof TraceEvent.Start)) {
       legend.explainInstanceSign();
     }
     if (view.isGroupLane(lane)) {
@@ -309,8 +308,7 @@ final class EventMarks extends DiagramPainter {
 
     boolean decides = (chosen(e) || e instanceof TraceEvent.Log) && plan.isSlide();
     boolean lives = e instanceof TraceEvent.Kill || e instanceof TraceEvent.Restart;
-    boolean returns =
-        plan.isSlide() && e instanceof TraceEvent.Result r && r.isStores() && r.value() != null;
+    boolean returns = plan.isSlide() && e instanceof TraceEvent.Return r && r.value() != null;
     boolean matters = evidence.contains(i) || returns || starts || decides || lives;
     // That an election begins is seen by the term as well; who leads then says more.
     boolean begins = ServerTable.of(timeline).beginsElection(i);
@@ -361,7 +359,9 @@ final class EventMarks extends DiagramPainter {
     if (event instanceof TraceEvent.Call && protocol.drawsVoteBoxes()) {
       return LabelSide.BEFORE;
     } else if (event instanceof TraceEvent.Call call) {
-      return call.isStores() || !timeline.hasClients() ? LabelSide.LEFT : LabelSide.ABOVE;
+      return call instanceof TraceEvent.Invoke || !timeline.hasClients()
+          ? LabelSide.LEFT
+          : LabelSide.ABOVE;
     }
     if (chosen(event) && protocol.drawsVoteBoxes()) {
       return view.outerSide(event.peer());
@@ -372,24 +372,26 @@ final class EventMarks extends DiagramPainter {
   private String text(int i, TraceEvent e, boolean fully) {
     if ((Operations.isCallOrResult(e) && plan.hasBars()) || (plan.isReplay() && isIdleStart(i))) {
       return "";
-    } else if (e instanceof TraceEvent.Call call && call.isStores()) {
+    } else if (e instanceof TraceEvent.Invoke) {
       return Operations.of(timeline).at(i).map(o -> o.text(Wording.LABEL_VALUE)).orElse("");
-    } else if (e instanceof TraceEvent.Result r && r.isStores()) {
+    } else if (e instanceof TraceEvent.Return r) {
       return r.value() == null
           ? "complete"
           : (r.op().equals("get") ? "read " : "") + Wording.value(r.value(), Wording.LABEL_VALUE);
-    } else if (e instanceof TraceEvent.Call call && protocol.drawsVoteBoxes()) {
+    } else if (e instanceof TraceEvent.PeerCall call && protocol.drawsVoteBoxes()) {
       return BallotAxis.callLabel(call, plan.manyInstances(), timeline);
     } else if (hasOnlyInstance(i)) {
       String clients =
           Operations.of(timeline)
-              .clientsOf(e instanceof TraceEvent.Call call ? call.value() : null);
+              .clientsOf(e instanceof TraceEvent.Start start ? start.value() : null);
       return "#"
           + Acceptors.of(timeline).instance(i)
           + (clients.isEmpty() ? "" : " for " + clients);
-    } else if (e instanceof TraceEvent.Call c) {
-      return c.op().equals("start") ? started(c, timeline) : "done " + c.seq();
-    } else if (e instanceof TraceEvent.Result r && chosen(e)) {
+    } else if (e instanceof TraceEvent.Start start) {
+      return started(start, timeline);
+    } else if (e instanceof TraceEvent.Done done) {
+      return "done " + done.seq();
+    } else if (e instanceof TraceEvent.StatusIs r && r.isChosen()) {
       // The call of start beside it has the number, too.
       String instance = protocol.instancePrefix(r.seq(), plan.manyInstances());
       boolean named = !instance.isEmpty();
@@ -408,7 +410,7 @@ final class EventMarks extends DiagramPainter {
                   .findFirst()
                   .filter(first ->
                       first.id() < r.id()
-                          && Objects.equals(((TraceEvent.Result) first).value(), r.value()))
+                          && Objects.equals(((TraceEvent.StatusIs) first).value(), r.value()))
                   .isPresent();
       boolean isFramed =
           !named
@@ -451,7 +453,7 @@ final class EventMarks extends DiagramPainter {
       return claim.text();
     } else if (e instanceof TraceEvent.Note n) {
       // A lecture has words of its own.
-      return plan.isSlide() && !plan.isCurrent(i) ? "" : FaultNote.shown(n, timeline::laneName);
+      return plan.isSlide() && !plan.isCurrent(i) ? "" : n.shown(timeline::laneName);
     } else if (e instanceof TraceEvent.Heal && content instanceof Content.Excerpt) {
       return Cut.after(i - 1, timeline).isEmpty() && protocol.drawsVoteBoxes()
           ? "all links work"
@@ -464,14 +466,12 @@ final class EventMarks extends DiagramPainter {
     if (!logged.isEmpty()) {
       return logged;
     }
-    return fully || (e instanceof TraceEvent.Result r && ForgettingTracker.isMinAboveZero(r))
-        ? aside(e)
-        : "";
+    return fully || ForgettingTracker.isMinAboveZero(e) ? aside(e) : "";
   }
 
   /** True for a start of a peer that already has a value to propose, or has learned one. */
   private boolean isIdleStart(int index) {
-    if (!(timeline.event(index) instanceof TraceEvent.Call call) || !call.op().equals("start")) {
+    if (!(timeline.event(index) instanceof TraceEvent.Start call)) {
       return false;
     }
     return Acceptors.of(timeline).at(index, call.seq(), call.peer()).chosen() != null
@@ -483,7 +483,7 @@ final class EventMarks extends DiagramPainter {
    */
   private boolean hasOnlyInstance(int index) {
     TraceEvent event = timeline.event(index);
-    boolean starts = event instanceof TraceEvent.Call call && call.op().equals("start");
+    boolean starts = event instanceof TraceEvent.Start;
     return timeline.hasClients()
         && !protocol.drawsVoteBoxes()
         && (plan.isReplay()
@@ -513,7 +513,7 @@ final class EventMarks extends DiagramPainter {
     return who + (silent.isEmpty() ? "no reply" : "no reply from " + names);
   }
 
-  static String started(TraceEvent.Call call, Timeline timeline) {
+  static String started(TraceEvent.Start call, Timeline timeline) {
     boolean many = Acceptors.of(timeline).manyInstances();
     return Protocol.of(timeline).instancePrefix(call.seq(), many)
         + "start "
@@ -523,10 +523,13 @@ final class EventMarks extends DiagramPainter {
   private static String aside(TraceEvent e) {
     if (e instanceof TraceEvent.Log l) {
       return Brief.fit(l.text(), 28);
-    } else if (e instanceof TraceEvent.Result r) {
-      return r.fate() == null
-          ? r.op() + "() = " + r.number()
-          : "status " + r.fate().name().toLowerCase(Locale.ROOT);
+    } else if (e instanceof TraceEvent.PeerAnswer answer) {
+      return switch (answer) {
+        case TraceEvent.StatusIs status ->
+            "status " + status.fate().name().toLowerCase(Locale.ROOT);
+        case TraceEvent.MinIs min -> "min() = " + min.number();
+        case TraceEvent.MaxIs max -> "max() = " + max.number();
+      };
     }
     return "";
   }

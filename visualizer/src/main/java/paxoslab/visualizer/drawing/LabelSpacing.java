@@ -159,7 +159,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   private Viewport withRoomForStarts(Viewport view, BitSet shown) {
     double missing = 0;
     for (int i = shown.nextSetBit(0); i >= 0; i = shown.nextSetBit(i + 1)) {
-      if (timeline.event(i) instanceof TraceEvent.Call call && call.op().equals("start")) {
+      if (timeline.event(i) instanceof TraceEvent.Start call) {
         double left = view.x(i) - view.area().x();
         missing = Math.max(missing, labelWidth(EventMarks.started(call, timeline), view) - left);
       }

@@ -467,7 +467,7 @@ record Plan(
     Optional<Finding> unsafe = focus.filter(finding -> finding.kind() != Finding.Kind.PROGRESS);
     TraceEvent broken =
         unsafe.map(f -> timeline.event(timeline.indexAtOrBefore(f.at()))).orElse(null);
-    boolean wrong = broken instanceof TraceEvent.Result r && r.isChosen() && r.seq() == instance;
+    boolean wrong = broken instanceof TraceEvent.StatusIs r && r.isChosen() && r.seq() == instance;
     return wrong && !isOutcome() && curtain().isOpen()
         ? sketch.theme().violation()
         : sketch.theme().decided();

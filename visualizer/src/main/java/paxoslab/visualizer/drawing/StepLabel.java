@@ -51,7 +51,7 @@ record StepLabel(Kind kind, String text) {
 
     TraceEvent event = timeline.event(index);
     // In a Paxos run, a call already has a label beside its symbol.
-    boolean isPaxosCall = event instanceof TraceEvent.Call called && !called.isStores();
+    boolean isPaxosCall = event instanceof TraceEvent.PeerCall;
     boolean numbered = plan.evidence().containsKey(index);
     // A proof keeps its usual labels in a comparison, unless it can show two chosen values instead.
     boolean provesFailure =
@@ -96,7 +96,7 @@ record StepLabel(Kind kind, String text) {
       return new StepLabel(chosenArrow.copy() ? Kind.OTHER : Kind.LATE, text);
     } else if (rejected && (chosenArrow != null || timeline.phase(index) == Phase.OTHER)) {
       return plain("rejects");
-    } else if (event instanceof TraceEvent.Result learned && learned.isChosen()) {
+    } else if (event instanceof TraceEvent.StatusIs learned && learned.isChosen()) {
       String verb = timeline.matter().isJustLearned(index) ? "learns " : "knows ";
       return plain(verb + ValueLabel.of(learned.value(), timeline));
     } else if (event instanceof TraceEvent.Call

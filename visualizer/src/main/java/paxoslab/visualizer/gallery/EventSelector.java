@@ -5,12 +5,35 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.trace.EventKinds;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Deaf;
+import paxoslab.trace.TraceEvent.Deliver;
+import paxoslab.trace.TraceEvent.DeliverReply;
+import paxoslab.trace.TraceEvent.Disk;
+import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.Drop;
+import paxoslab.trace.TraceEvent.Duplicate;
+import paxoslab.trace.TraceEvent.Heal;
+import paxoslab.trace.TraceEvent.Invoke;
+import paxoslab.trace.TraceEvent.Kill;
+import paxoslab.trace.TraceEvent.Log;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.Note;
+import paxoslab.trace.TraceEvent.Partition;
+import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.trace.TraceEvent.Restart;
+import paxoslab.trace.TraceEvent.Return;
+import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
+import paxoslab.trace.TraceEvent.StatusIs;
+import paxoslab.trace.TraceEvent.Timeout;
+import paxoslab.trace.TraceEvent.Timer;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
@@ -92,8 +115,7 @@ final class EventSelector {
   private static Set<String> terms(Timeline run, int index) {
     TraceEvent event = run.event(index);
     Set<String> terms = new LinkedHashSet<>();
-    String kind = event.getClass().getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", "-");
-    addTerms(terms, "kind", kind.toLowerCase(Locale.ROOT));
+    addTerms(terms, "kind", EventKinds.nameOf(event));
     int sent = run.carries(index) != null ? index : run.sent(index);
     var message = run.arrows().leaving(sent).findFirst().orElse(null);
     if (message != null) {
@@ -110,13 +132,63 @@ final class EventSelector {
     if (reply != null) {
       addTerms(terms, "reply", reply instanceof LabReply lab ? lab.body() : reply);
     }
-    for (RecordComponent component : event.getClass().getRecordComponents()) {
-      if (List.of("op", "key", "value", "seq", "fate", "why", "groups", "name")
-          .contains(component.getName())) {
-        addTerms(terms, component.getName(), read(component, event));
-      }
-    }
+    addOwnTerms(terms, event);
     return terms;
+  }
+
+  /** Adds the terms that don't come from a message. Scripts store them, so they never change. */
+  private static void addOwnTerms(Set<String> terms, TraceEvent event) {
+    switch (event) {
+      case Start start -> {
+        addOperationTerms(terms, "start", start.seq());
+        addTerms(terms, "value", start.value());
+      }
+      case Done done -> addOperationTerms(terms, "done", done.seq());
+      case Invoke call -> {
+        addOperationTerms(terms, call.op(), call.seq());
+        addTerms(terms, "value", call.value());
+        addTerms(terms, "key", call.key());
+      }
+      case StatusIs status -> {
+        addOperationTerms(terms, "status", status.seq());
+        addTerms(terms, "fate", status.fate());
+        addTerms(terms, "value", status.value());
+      }
+      case MinIs _ -> addOperationTerms(terms, "min", TraceEvent.NONE);
+      case MaxIs _ -> addOperationTerms(terms, "max", TraceEvent.NONE);
+      case Return result -> {
+        addOperationTerms(terms, result.op(), result.seq());
+        addTerms(terms, "value", result.value());
+      }
+      case Drop drop -> addTerms(terms, "why", drop.why());
+      case Partition partition -> addTerms(terms, "groups", partition.groups());
+      case Disk disk -> {
+        addTerms(terms, "op", disk.op());
+        addTerms(terms, "name", disk.name());
+        addTerms(terms, "value", disk.value());
+      }
+      case Log log -> {
+        addTerms(terms, "name", log.name());
+        addTerms(terms, "value", log.value());
+      }
+      case Send _,
+          Reply _,
+          Deliver _,
+          DeliverReply _,
+          Duplicate _,
+          Timeout _,
+          Timer _,
+          Heal _,
+          Deaf _,
+          Kill _,
+          Restart _,
+          Note _ -> {}
+    }
+  }
+
+  private static void addOperationTerms(Set<String> terms, String op, int seq) {
+    addTerms(terms, "op", op);
+    addTerms(terms, "seq", seq);
   }
 
   /** Adds a term for each value nested in {@code value}. A list's items share the list's name. */
@@ -141,7 +213,7 @@ final class EventSelector {
     try {
       return component.getAccessor().invoke(record);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("the events and messages of a trace are public records", e);
+      throw new IllegalStateException("the messages of a trace are public records", e);
     }
   }
 }

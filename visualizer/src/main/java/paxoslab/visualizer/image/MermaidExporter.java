@@ -51,7 +51,8 @@ record MermaidExporter(Timeline timeline) {
 
   /** True for a peer's result to the application that isn't a decision. */
   private static boolean isMinorResult(TraceEvent event) {
-    return event instanceof TraceEvent.Result result && !result.isChosen() && !result.isStores();
+    return event instanceof TraceEvent.PeerAnswer
+        && !(event instanceof TraceEvent.StatusIs status && status.isChosen());
   }
 
   private String message(Arrow arrow) {

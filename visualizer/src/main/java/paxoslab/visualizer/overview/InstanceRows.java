@@ -50,11 +50,11 @@ final class InstanceRows {
 
   private void observe(int index) {
     TraceEvent event = run.event(index);
-    if (event instanceof TraceEvent.Call call && call.op().equals("start")) {
+    if (event instanceof TraceEvent.Start call) {
       facts(call.seq(), index).starts.add(RowItem.moment(Kind.START, index));
     } else if (event instanceof TraceEvent.Send && run.matter().ballot(index) >= 0) {
       facts(run.matter().instance(index), index);
-    } else if (event instanceof TraceEvent.Result result && result.op().equals("min")) {
+    } else if (event instanceof TraceEvent.MinIs result) {
       NavigableMap<Integer, Integer> rises = minRises(result.peer());
       if (result.number() > 0 && rises.ceilingKey(result.number()) == null) {
         rises.put(result.number(), index);

@@ -69,7 +69,7 @@ final class NodeRows {
       return RowItem.period(
           Kind.UNFINISHED, operation.call(), run.size() - 1, call, operation.verb());
     }
-    Value result = ((TraceEvent.Result) run.event(operation.result())).value();
+    Value result = ((TraceEvent.Return) run.event(operation.result())).value();
     String withResult = call;
     if (result instanceof Value.Text text) {
       withResult += " → " + Wording.quotedEnd(text.text(), Wording.LABEL_VALUE);

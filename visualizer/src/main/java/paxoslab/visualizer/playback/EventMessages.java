@@ -22,10 +22,10 @@ public record EventMessages(Timeline timeline) {
     TraceEvent event = timeline.event(index);
     if (request != null) {
       return Messages.seq(request);
-    } else if (event instanceof TraceEvent.Call call) {
-      return call.isStores() ? -1 : call.seq();
+    } else if (event instanceof TraceEvent.PeerCall call) {
+      return call.seq();
     }
-    return event instanceof TraceEvent.Result result && result.fate() != null ? result.seq() : -1;
+    return event instanceof TraceEvent.StatusIs status ? status.seq() : -1;
   }
 
   /**
@@ -45,12 +45,37 @@ public record EventMessages(Timeline timeline) {
 
   /** The value that is proposed, accepted, reported or chosen; or null. */
   public @Nullable Object value(int index) {
-    TraceEvent event = timeline.event(index);
-    if (event instanceof TraceEvent.Call call) {
-      return call.value();
-    } else if (event instanceof TraceEvent.Result result) {
-      return result.value();
-    } else if (replyMessage(index) instanceof PrepareReply promise) {
+    return switch (timeline.event(index)) {
+      case TraceEvent.Start start -> start.value();
+      case TraceEvent.Invoke call -> call.value();
+      case TraceEvent.StatusIs status -> status.value();
+      case TraceEvent.Return result -> result.value();
+      case TraceEvent.Send _,
+          TraceEvent.Reply _,
+          TraceEvent.Deliver _,
+          TraceEvent.DeliverReply _,
+          TraceEvent.Drop _,
+          TraceEvent.Duplicate _,
+          TraceEvent.Timeout _ ->
+          valueInMessage(index);
+      case TraceEvent.Done _,
+          TraceEvent.MinIs _,
+          TraceEvent.MaxIs _,
+          TraceEvent.Timer _,
+          TraceEvent.Partition _,
+          TraceEvent.Heal _,
+          TraceEvent.Deaf _,
+          TraceEvent.Kill _,
+          TraceEvent.Restart _,
+          TraceEvent.Disk _,
+          TraceEvent.Log _,
+          TraceEvent.Note _ ->
+          null;
+    };
+  }
+
+  private @Nullable Object valueInMessage(int index) {
+    if (replyMessage(index) instanceof PrepareReply promise) {
       return promise.va();
     } else if (requestMessage(index) instanceof AcceptArgs accept) {
       return accept.v();
@@ -79,11 +104,11 @@ public record EventMessages(Timeline timeline) {
     return timeline.run().reply(timeline.event(index)).map(TraceEvent.Reply::msg).orElse(null);
   }
 
-  /** Like {@link #instance}, but -1 for timeouts, duplications, queries and forgetting. */
+  /** Like {@link #instance}, but -1 for timeouts, duplications and forgetting. */
   public int paxosInstance(int index) {
     TraceEvent event = timeline.event(index);
     boolean aside = event instanceof TraceEvent.Timeout || event instanceof TraceEvent.Duplicate;
-    boolean query = event instanceof TraceEvent.Call call && !call.op().equals("start");
-    return aside || query || requestMessage(index) instanceof SeqArgs ? -1 : instance(index);
+    boolean forgets = event instanceof TraceEvent.Done || requestMessage(index) instanceof SeqArgs;
+    return aside || forgets ? -1 : instance(index);
   }
 }

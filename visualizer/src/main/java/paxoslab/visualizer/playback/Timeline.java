@@ -149,7 +149,7 @@ public final class Timeline {
 
   /** False for what a peer answers to min() and max(): that is no step for somebody who watches. */
   public boolean isStep(int index) {
-    return !(event(index) instanceof TraceEvent.Result r && r.fate() == null && !r.isStores());
+    return !(event(index) instanceof TraceEvent.MinIs || event(index) instanceof TraceEvent.MaxIs);
   }
 
   /** True where a peer's answer arrives on which its receiver does nothing. */
@@ -457,7 +457,7 @@ public final class Timeline {
    * does.
    */
   public int scriptedFrom(int lane) {
-    return cached(TraceEvent.Note.class, this::scriptStarts).getOrDefault(lane, size());
+    return cached(TraceEvent.Scripted.class, this::scriptStarts).getOrDefault(lane, size());
   }
 
   /** True if the test acts as a server at an event. It then sends messages, but has no state. */
@@ -468,9 +468,9 @@ public final class Timeline {
   private Map<Integer, Integer> scriptStarts() {
     Map<Integer, Integer> starts = new HashMap<>();
     for (int index = 0; index < size(); index++) {
-      if (event(index) instanceof TraceEvent.Note note) {
+      if (event(index) instanceof TraceEvent.Scripted note) {
         for (int lane : peerLanes()) {
-          if (note.scripted().contains(laneName(lane))) {
+          if (note.servers().contains(laneName(lane))) {
             starts.putIfAbsent(lane, note.t() == 0 ? 0 : index);
           }
         }

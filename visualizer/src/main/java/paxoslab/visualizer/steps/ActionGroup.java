@@ -67,18 +67,17 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
    * proposed values.
    */
   private static boolean isAlike(TraceEvent first, TraceEvent second, Timeline run) {
-    if (first instanceof TraceEvent.Result a && second instanceof TraceEvent.Result b) {
-      return !a.isStores()
-          && a.op().equals(b.op())
-          && a.seq() == b.seq()
-          && a.number() == b.number()
-          && Objects.equals(a.value(), b.value());
-    } else if (first instanceof TraceEvent.Call a && second instanceof TraceEvent.Call b) {
+    if (first instanceof TraceEvent.StatusIs a && second instanceof TraceEvent.StatusIs b) {
+      return a.seq() == b.seq() && Objects.equals(a.value(), b.value());
+    } else if (first instanceof TraceEvent.MinIs a && second instanceof TraceEvent.MinIs b) {
+      return a.number() == b.number();
+    } else if (first instanceof TraceEvent.MaxIs a && second instanceof TraceEvent.MaxIs b) {
+      return a.number() == b.number();
+    } else if (first instanceof TraceEvent.Start a && second instanceof TraceEvent.Start b) {
       // A list of several stores' values wouldn't say which is whose.
-      return !a.isStores()
-          && a.op().equals(b.op())
-          && a.seq() == b.seq()
-          && (!run.hasClients() || Objects.equals(a.value(), b.value()));
+      return a.seq() == b.seq() && (!run.hasClients() || a.value().equals(b.value()));
+    } else if (first instanceof TraceEvent.Done a && second instanceof TraceEvent.Done b) {
+      return a.seq() == b.seq();
     } else if (first instanceof TraceEvent.Restart a && second instanceof TraceEvent.Restart b) {
       return a.memory() == b.memory();
     }

@@ -22,7 +22,6 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.selection.Round;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
-import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
@@ -233,10 +232,9 @@ final class FailureStory {
     if (NodeActions.isFault(event) || event instanceof TraceEvent.Note) {
       pendingActions.add(Action.at(Action.Kind.FAULT, index, run));
     } else if (event instanceof TraceEvent.Call
-        || (event instanceof TraceEvent.Result result
-            && (Operations.isCallOrResult(result)
-                || result.isChosen()
-                || ForgettingTracker.isMinAboveZero(result)))) {
+        || event instanceof TraceEvent.Return
+        || (event instanceof TraceEvent.StatusIs status && status.isChosen())
+        || ForgettingTracker.isMinAboveZero(event)) {
       pendingActions.add(Action.at(Action.Kind.CHANGE, index, run));
     } else if (isTimeoutOfDrawnCall(index) || ShardHistory.of(run).isPresent()) {
       pendingActions.add(Action.at(Action.Kind.EVENT, index, run));

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
-import paxoslab.topology.FaultNote;
 import paxoslab.topology.InjectedFault;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
@@ -38,7 +37,7 @@ record FaultCaptions(Timeline run) {
     if (fault instanceof InjectedFault.CutLinks links) {
       return describe(Cut.of(links, run));
     } else if (fault instanceof InjectedFault.Clog) {
-      return FaultNote.shown((TraceEvent.Note) fault.start(), run::laneName);
+      return ((TraceEvent.Note) fault.start()).shown(run::laneName);
     } else if (fault instanceof InjectedFault.Deafness) {
       return node + " receives no requests";
     }
@@ -52,7 +51,7 @@ record FaultCaptions(Timeline run) {
       String now = Cut.after(index, run).stream().map(this::sides).findFirst().orElse("healed");
       return "The network changes %d times, and is now %s".formatted(indexes.size(), now);
     } else if (run.event(index) instanceof TraceEvent.Note note) {
-      return FaultNote.shown(note, run::laneName);
+      return note.shown(run::laneName);
     }
     List<Cut> before = Cut.after(index - 1, run);
     Cut cut = run.cuts().stream().filter(any -> any.start() == index).findFirst().orElse(null);

@@ -111,10 +111,10 @@ final class InstanceParts {
   private boolean tryAddForgetting(Action action) {
     int highest;
     Stage stage;
-    if (run.event(action.index()) instanceof TraceEvent.Call done) {
+    if (run.event(action.index()) instanceof TraceEvent.Done done) {
       highest = done.seq();
       stage = Stage.CALLED;
-    } else if (run.event(action.index()) instanceof TraceEvent.Result min) {
+    } else if (run.event(action.index()) instanceof TraceEvent.MinIs min) {
       highest = min.number() - 1;
       stage = Stage.FORGOTTEN;
     } else {

@@ -10,7 +10,6 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
-import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 
@@ -56,13 +55,14 @@ final class NodeActions {
 
   private boolean isChange(int index) {
     TraceEvent event = run.event(index);
-    if (Operations.isCallOrResult(event)
-        || event instanceof TraceEvent.Call
+    if (event instanceof TraceEvent.Call
+        || event instanceof TraceEvent.Return
         || Acceptors.of(run).learns(index)) {
       return true;
-    } else if (event instanceof TraceEvent.Result result) {
-      return ForgettingTracker.isMinAboveZero(result)
-          && result.number() != ForgettingTracker.of(run).min(index - 1, result.peer());
+    } else if (event instanceof TraceEvent.Result) {
+      return event instanceof TraceEvent.MinIs min
+          && min.number() > 0
+          && min.number() != ForgettingTracker.of(run).min(index - 1, min.peer());
     }
     return !run.isPaxos()
         && run.lane(index) >= 0

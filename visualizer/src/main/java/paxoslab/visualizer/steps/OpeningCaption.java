@@ -31,7 +31,9 @@ record OpeningCaption(Timeline run) {
     String scripted =
         run.trace().events().subList(0, index).stream()
             .flatMap(event ->
-                event instanceof TraceEvent.Note note ? note.scripted().stream() : Stream.empty())
+                event instanceof TraceEvent.Scripted note
+                    ? note.servers().stream()
+                    : Stream.empty())
             .distinct()
             .collect(Collectors.joining(", "));
     if (!scripted.isEmpty()) {

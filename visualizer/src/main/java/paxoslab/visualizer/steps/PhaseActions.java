@@ -236,8 +236,8 @@ final class PhaseActions {
       }
       for (int index :
           nodeActions.subMap(message.end(), run.lastOfStep(message.end()) + 1).keySet()) {
-        if (run.event(index) instanceof TraceEvent.Result result
-            && ForgettingTracker.isMinAboveZero(result)
+        if (run.event(index) instanceof TraceEvent.MinIs result
+            && result.number() > 0
             && (rises.isEmpty() || result.number() == min)) {
           min = result.number();
           rises.add(index);

@@ -164,8 +164,8 @@ record StepCaptions(Timeline run) {
     List<Integer> lanes = new ArrayList<>();
     for (int index : action.layer().points()) {
       if (run.isPaxosAlone()
-          && run.event(index) instanceof TraceEvent.Result result
-          && ForgettingTracker.isMinAboveZero(result)
+          && run.event(index) instanceof TraceEvent.MinIs result
+          && result.number() > 0
           && instance < result.number()
           && ForgettingTracker.of(run).min(index - 1, result.peer()) <= instance
           && Acceptors.of(run).at(run.firstOfStep(index) - 1, instance, result.peer()).fate()
@@ -385,12 +385,12 @@ record StepCaptions(Timeline run) {
         Operations.isCallOrResult(event) ? Operations.of(run).at(index).orElse(null) : null;
     if (operation != null) {
       return operationClause(subject, operation, event);
-    } else if (event instanceof TraceEvent.Call call && call.op().equals("start")) {
+    } else if (event instanceof TraceEvent.Start) {
       return startsClause(action);
-    } else if (event instanceof TraceEvent.Call call) {
-      return new Clause(subject, "call%s %s(%d)".formatted(verbEnding, call.op(), call.seq()));
+    } else if (event instanceof TraceEvent.Done done) {
+      return new Clause(subject, "call%s done(%d)".formatted(verbEnding, done.seq()));
     } else if (Acceptors.of(run).learns(index)
-        || (event instanceof TraceEvent.Result result && result.isChosen())) {
+        || (event instanceof TraceEvent.StatusIs result && result.isChosen())) {
       String verb = Acceptors.of(run).learns(index) ? "learn" : "report";
       return new Clause(
           subject,
@@ -400,8 +400,7 @@ record StepCaptions(Timeline run) {
                   verbEnding,
                   formatValue(run.matter().value(index)),
                   singular ? PhaseCaptions.sourceOfDecision(index, run) : ""));
-    } else if (event instanceof TraceEvent.Result) {
-      // The only other result that gets a step is a rise of min().
+    } else if (event instanceof TraceEvent.MinIs) {
       return Clause.whole(describeRisesOfMin(action.layer().points()));
     } else if (event instanceof TraceEvent.Kill) {
       return new Clause(subject, singular ? "crashes" : "crash");
@@ -415,7 +414,7 @@ record StepCaptions(Timeline run) {
 
   /** Describes results of min() with the same number. */
   String describeRisesOfMin(List<Integer> results) {
-    int min = ((TraceEvent.Result) run.event(results.get(0))).number();
+    int min = ((TraceEvent.MinIs) run.event(results.get(0))).number();
     // A buggy peer may keep the instances all the same.
     String rise =
         (run.trace().findings().isEmpty()
@@ -547,7 +546,7 @@ record StepCaptions(Timeline run) {
 
   private Clause operationClause(String client, TimelineOperation operation, TraceEvent event) {
     String text = operation.text(Wording.LABEL_VALUE);
-    if (event instanceof TraceEvent.Result result) {
+    if (event instanceof TraceEvent.Return result) {
       return new Clause(
           client + "'s " + text,
           result.value() == null

@@ -52,7 +52,7 @@ class ByHandTest {
 
   private static boolean isDecided(Branch run, int peer) {
     return run.trace().events().stream()
-        .anyMatch(e -> e instanceof TraceEvent.Result r && r.peer() == peer && r.value() != null);
+        .anyMatch(e -> e instanceof TraceEvent.StatusIs r && r.peer() == peer && r.value() != null);
   }
 
   /** Asserts that the earlier events are unchanged. */
@@ -197,8 +197,7 @@ class ByHandTest {
     assertThat(waiting(run)).containsExactly("prepare 3 from p0 to p2");
     assertThat(run.optionsAt(run.lastStep()).obstacles()).contains("p1 has stopped.");
     run = live.branchFrom(run, LiveStep.done(2, 0));
-    assertThat(run.trace().events())
-        .anyMatch(e -> e instanceof TraceEvent.Call c && c.peer() == 2 && c.op().equals("done"));
+    assertThat(run.trace().events()).anyMatch(e -> e instanceof TraceEvent.Done && e.peer() == 2);
   }
 
   @Test

@@ -174,12 +174,10 @@ class BallotScreensTest {
           .extracting(LearnedDecision::lane)
           .containsAll(run.peerLanes());
       for (int index : symbols) {
-        if (run.event(index) instanceof TraceEvent.Result min && min.op().equals("min")) {
+        if (run.event(index) instanceof TraceEvent.MinIs min) {
           assertThat(symbols.stream().map(run::event))
-              .filteredOn(event ->
-                  event instanceof TraceEvent.Call done
-                      && done.op().equals("done")
-                      && done.seq() + 1 >= min.number())
+              .filteredOn(
+                  event -> event instanceof TraceEvent.Done done && done.seq() + 1 >= min.number())
               .extracting(TraceEvent::peer)
               .containsAll(run.peerLanes());
         }
@@ -193,7 +191,7 @@ class BallotScreensTest {
     List<Integer> instances = new ArrayList<>();
     for (int number = 1; number < steps.size(); number++) {
       assertThat(layOut(number).routes()).allMatch(route -> route.arrow().isOfClient(run));
-      if (run.event(steps.index(number)) instanceof TraceEvent.Result learned
+      if (run.event(steps.index(number)) instanceof TraceEvent.StatusIs learned
           && learned.isChosen()) {
         instances.add(learned.seq());
         assertThat(Protocol.of(run).logCell(steps.index(number), learned.peer(), learned.seq()))

@@ -377,8 +377,10 @@ final class ClaimAudit {
     TraceEvent event = run.event(index);
     if (event.peer() != lane || run.isScripted(index, lane) || run.lastOfStep(index) > now) {
       return false;
-    } else if (event instanceof TraceEvent.Result result) {
-      return result.isChosen() && result.seq() == instance;
+    } else if (event instanceof TraceEvent.Result) {
+      return event instanceof TraceEvent.StatusIs status
+          && status.isChosen()
+          && status.seq() == instance;
     }
     return (event instanceof TraceEvent.Send || event instanceof TraceEvent.Deliver)
         && run.matter().requestMessage(index) instanceof ChooseArgs decision

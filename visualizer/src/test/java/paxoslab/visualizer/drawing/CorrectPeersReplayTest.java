@@ -134,7 +134,7 @@ class CorrectPeersReplayTest {
 
     assertThat(page.earlier().points())
         .map(run::event)
-        .anyMatch(event -> event instanceof TraceEvent.Call call && call.seq() == 1);
+        .anyMatch(event -> event instanceof TraceEvent.PeerCall call && call.seq() == 1);
   }
 
   @Test
@@ -281,9 +281,8 @@ class CorrectPeersReplayTest {
     Timeline run = new Timeline(Runs.of("M08", store("askall", sources), 33129));
 
     assertThat(run.trace().events())
-        .filteredOn(event ->
-            event instanceof TraceEvent.Call call && call.op().equals("start") && call.seq() == 0)
-        .map(start -> Operations.of(run).clientsOf(((TraceEvent.Call) start).value()))
+        .filteredOn(event -> event instanceof TraceEvent.Start call && call.seq() == 0)
+        .map(start -> Operations.of(run).clientsOf(((TraceEvent.Start) start).value()))
         .contains("c1", "c1+c2", "c0+c2");
   }
 

@@ -533,11 +533,21 @@ final class DiagramAudit {
   }
 
   private boolean isCall(int index, String op, String arguments) {
-    if (!(run.event(index) instanceof TraceEvent.Call call && call.op().equals(op))) {
+    if (!(run.event(index) instanceof TraceEvent.Call call)) {
+      return false;
+    }
+    record Named(String op, int seq) {}
+    Named named =
+        switch (call) {
+          case TraceEvent.Start start -> new Named("start", start.seq());
+          case TraceEvent.Done done -> new Named("done", done.seq());
+          case TraceEvent.Invoke invoke -> new Named(invoke.op(), invoke.seq());
+        };
+    if (!named.op().equals(op)) {
       return false;
     }
     List<String> own = new ArrayList<>(facts.texts(index));
-    own.add(String.valueOf(call.seq()));
+    own.add(String.valueOf(named.seq()));
     return Stream.of(arguments.replace("\"", "").split(", "))
         .allMatch(argument ->
             argument.contains("…") ? TraceFacts.isMadeOf(argument, own) : own.contains(argument));

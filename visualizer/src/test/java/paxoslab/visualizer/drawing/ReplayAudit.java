@@ -151,7 +151,7 @@ final class ReplayAudit {
       TraceEvent event = run.event(index);
       if (run.isPaxos()) {
         // A store's logs stand for its Paxos.
-        return !(event instanceof TraceEvent.Call call && !call.isStores())
+        return !(event instanceof TraceEvent.PeerCall)
             && trace.request(event).map(send -> Messages.isOfStore(send.msg())).orElse(true);
       }
       return !page.hasGroupLanes() || !isWithinGroup(event);

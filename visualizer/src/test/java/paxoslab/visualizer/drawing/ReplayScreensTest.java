@@ -132,7 +132,7 @@ class ReplayScreensTest {
   void theVerdictMarksAGetBetweenTwoDrawnPuts() throws IOException {
     open("O03");
     int get =
-        run.where(event -> event instanceof TraceEvent.Call call && call.op().equals("get"))
+        run.where(event -> event instanceof TraceEvent.Invoke call && call.op().equals("get"))
             .nextSetBit(0);
     List<Gap> gaps = bandsBeforeVerdict();
 
@@ -259,8 +259,8 @@ class ReplayScreensTest {
   @Test
   void aHandoverOfShardsIsNotNamedAfterAClientsOperation() throws IOException {
     open("W10");
-    TraceEvent.Call handover = (TraceEvent.Call) run.event(run.indexOf(1221));
-    TraceEvent.Call get = (TraceEvent.Call) run.event(run.indexOf(1409));
+    TraceEvent.Start handover = (TraceEvent.Start) run.event(run.indexOf(1221));
+    TraceEvent.Start get = (TraceEvent.Start) run.event(run.indexOf(1409));
 
     assertThat(ValueLabel.format(handover.value(), Wording.LABEL_VALUE, run)).doesNotContain("c1");
     assertThat(ValueLabel.format(get.value(), Wording.LABEL_VALUE, run)).contains("c1");
@@ -448,7 +448,7 @@ class ReplayScreensTest {
   void countsOfOmissionsIncludeHiddenClients() throws IOException {
     open("O07");
     Gap gap = bandsBeforeVerdict().get(0);
-    BitSet calls = run.where(event -> event instanceof TraceEvent.Call call && call.isStores());
+    BitSet calls = run.where(event -> event instanceof TraceEvent.Invoke);
     assertThat(gap.counts())
         .containsEntry(Gap.Unit.OPERATION, calls.get(gap.before(), gap.after()).cardinality());
   }
@@ -476,9 +476,7 @@ class ReplayScreensTest {
   @Test
   void aWaitThatIsFarLongerThanThePagesOthersHasABreak() throws IOException {
     open("F22-passing");
-    int done =
-        run.where(event -> event instanceof TraceEvent.Call call && call.op().equals("done"))
-            .nextSetBit(0);
+    int done = run.where(event -> event instanceof TraceEvent.Done).nextSetBit(0);
 
     assertThat(steps)
         .filteredOn(step -> step.events().contains(done))
@@ -492,8 +490,7 @@ class ReplayScreensTest {
   void aCloggedLinkHasTheNamesOfItsServers() throws IOException {
     open("T15");
     int clog =
-        run.where(event -> event instanceof TraceEvent.Note note && note.text().contains("clogged"))
-            .nextSetBit(0);
+        run.where(event -> event instanceof TraceEvent.Clog link && link.clogged()).nextSetBit(0);
     Steps whole = Steps.all(run, RunSources.NONE);
     Step step = whole.get(whole.firstStepFrom(clog));
 

@@ -43,7 +43,7 @@ final class StepOrderAudit {
         boolean isBeginning =
             event instanceof TraceEvent.Reply
                 || event instanceof TraceEvent.Deliver
-                || (event instanceof TraceEvent.Call call && !call.isStores());
+                || event instanceof TraceEvent.PeerCall;
         if (!isBeginning || index == step.index()) {
           stepOf.putIfAbsent(event.id(), number);
         }
@@ -94,10 +94,10 @@ final class StepOrderAudit {
 
   /** The Paxos instance of an event, or -1. */
   static int instanceOf(TraceEvent event, TraceIndex lookUp) {
-    if (event instanceof TraceEvent.Call call) {
-      return call.op().equals("start") ? call.seq() : -1;
-    } else if (event instanceof TraceEvent.Result result) {
-      return result.seq();
+    if (event instanceof TraceEvent.Start start) {
+      return start.seq();
+    } else if (event instanceof TraceEvent.StatusIs status) {
+      return status.seq();
     }
     return lookUp
         .request(event)

@@ -47,9 +47,9 @@ final class StepPictureAudit {
     this.diagram = new Diagram(run, ImagePainter.measure());
     Map<Integer, Integer> calls = new HashMap<>();
     for (int index = 0; index < run.size(); index++) {
-      if (run.event(index) instanceof TraceEvent.Call call && call.isStores()) {
+      if (run.event(index) instanceof TraceEvent.Invoke call) {
         calls.put(call.peer(), index);
-      } else if (run.event(index) instanceof TraceEvent.Result result && result.isStores()) {
+      } else if (run.event(index) instanceof TraceEvent.Return result) {
         operations.add(new Interval(result.peer(), calls.remove(result.peer()), index));
       }
     }

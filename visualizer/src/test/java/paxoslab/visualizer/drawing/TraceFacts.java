@@ -49,9 +49,13 @@ final class TraceFacts {
       return parts(send.msg());
     } else if (event instanceof TraceEvent.Reply reply) {
       return parts(reply.msg());
-    } else if (event instanceof TraceEvent.Call call) {
+    } else if (event instanceof TraceEvent.Start start) {
+      return parts(start.value());
+    } else if (event instanceof TraceEvent.Invoke call) {
       return Stream.concat(parts(call.key()), parts(call.value()));
-    } else if (event instanceof TraceEvent.Result result) {
+    } else if (event instanceof TraceEvent.StatusIs status) {
+      return parts(status.value());
+    } else if (event instanceof TraceEvent.Return result) {
       return parts(result.value());
     } else if (event instanceof TraceEvent.Disk disk) {
       return Stream.concat(parts(disk.name()), parts(disk.value()));
@@ -134,7 +138,7 @@ final class TraceFacts {
   /** True if a client names this key in any operation. */
   boolean isKey(String drawn) {
     return IntStream.range(0, events.size())
-        .filter(i -> events.get(i) instanceof TraceEvent.Call call && call.isStores())
+        .filter(i -> events.get(i) instanceof TraceEvent.Invoke)
         .anyMatch(i ->
             isMadeOf(drawn, texts(i).stream().map(text -> text.replaceAll("\\s", " ")).toList()));
   }

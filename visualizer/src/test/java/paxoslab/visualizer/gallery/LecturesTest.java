@@ -25,10 +25,10 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -144,7 +144,7 @@ class LecturesTest {
   void onlyTheHighestBallotGivesTheChosenValue() throws IOException {
     List<TraceEvent> run =
         TraceReader.read(PAXOS.resolve("04b-no-other-rule.jsonl")).trace().events();
-    Call start = only(Call.class, run.stream()).max(comparingInt(Call::id)).orElseThrow();
+    Start start = only(Start.class, run.stream()).max(comparingInt(Start::id)).orElseThrow();
     Object chosen = firstRequest(ChooseArgs.class, run.subList(0, start.id())).v();
     List<TraceEvent> ballot = run.subList(start.id(), run.size());
     List<PrepareReply> promises =

@@ -96,8 +96,9 @@ class RunOverviewTest {
             where(
                     run,
                     event ->
-                        event instanceof TraceEvent.Call call
-                            && (run.isPaxosAlone() ? call.op().equals("start") : call.isStores()))
+                        run.isPaxosAlone()
+                            ? event instanceof TraceEvent.Start
+                            : event instanceof TraceEvent.Invoke)
                 .size());
     for (double[] size : new double[][] {{358, 620, 1}, {640, 230, 1}, {1280, 560, 1.5}}) {
       DrawingOptions frame = new DrawingOptions(size[0], size[1], Theme.DARK, size[2]);
@@ -114,12 +115,7 @@ class RunOverviewTest {
     assertThat(row.items(Kind.START))
         .extracting(RowItem::start)
         .isEqualTo(
-            where(
-                run,
-                event ->
-                    event instanceof TraceEvent.Call call
-                        && call.op().equals("start")
-                        && call.seq() == seq));
+            where(run, event -> event instanceof TraceEvent.Start call && call.seq() == seq));
     Set<Integer> ballots = new HashSet<>();
     Map<Integer, Integer> forgottenAt = new HashMap<>();
     List<RowItem> learned = row.items(Kind.LEARNED, Kind.LEARNED_LATER);
@@ -129,10 +125,13 @@ class RunOverviewTest {
           && Messages.seq(send.msg()) == seq
           && Messages.ballot(send.msg()) >= 0) {
         ballots.add(Messages.ballot(send.msg()));
-      } else if (run.event(i) instanceof TraceEvent.Result result) {
-        if (result.op().equals("min") && result.number() > seq) {
-          forgottenAt.putIfAbsent(result.peer(), i);
-        } else if (result.isChosen() && result.seq() == seq && run.trace().findings().isEmpty()) {
+      } else if (run.event(i) instanceof TraceEvent.Result answer) {
+        if (answer instanceof TraceEvent.MinIs min && min.number() > seq) {
+          forgottenAt.putIfAbsent(min.peer(), i);
+        } else if (answer instanceof TraceEvent.StatusIs result
+            && result.isChosen()
+            && result.seq() == seq
+            && run.trace().findings().isEmpty()) {
           assertThat(learned)
               .anyMatch(item -> run.lane(item.start()) == result.peer() && item.start() <= index);
           assertThat(row.cells().get(0))
@@ -166,11 +165,7 @@ class RunOverviewTest {
         .extracting(RowItem::end)
         .isEqualTo(
             where(
-                run,
-                event ->
-                    event instanceof TraceEvent.Result result
-                        && result.isStores()
-                        && result.peer() == lane));
+                run, event -> event instanceof TraceEvent.Return result && result.peer() == lane));
     for (int index :
         where(run, event -> event instanceof TraceEvent.Deliver && event.peer() == lane)) {
       assertThat(row.items(Kind.CRASHED, Kind.PAUSED))

@@ -158,8 +158,7 @@ class DebuggerTest {
     Trace store = Runs.of("K01", Runs.reference());
     int call =
         IntStream.range(0, store.events().size())
-            .filter(i ->
-                store.events().get(i) instanceof TraceEvent.Call candidate && candidate.isStores())
+            .filter(i -> store.events().get(i) instanceof TraceEvent.Invoke)
             .findFirst()
             .orElseThrow();
     debug(store, call);

@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
@@ -176,38 +175,49 @@ public record Reenactment(
 
   /** The step that causes an event; empty for what the nodes and the network do by themselves. */
   private static Optional<LiveStep> stepFor(Timeline run, int index) {
-    TraceEvent event = run.event(index);
-    if (event instanceof TraceEvent.Call call) {
-      return stepForCall(call, run);
-    } else if (event instanceof TraceEvent.Kill kill) {
-      return Optional.of(LiveStep.crash(kill.peer()));
-    } else if (event instanceof TraceEvent.Restart restart) {
-      return Optional.of(LiveStep.restart(restart.peer()));
-    } else if (event instanceof TraceEvent.Partition partition) {
-      return Optional.of(stepForPartition(partition.cut()));
-    }
-    return event instanceof TraceEvent.Heal ? Optional.of(LiveStep.heal()) : Optional.empty();
+    return switch (run.event(index)) {
+      case TraceEvent.Invoke call -> Optional.of(LiveStep.request(call.peer(), command(call)));
+      // A store's servers will make their calls to Paxos themselves.
+      case TraceEvent.PeerCall _ when run.hasClients() -> Optional.empty();
+      case TraceEvent.Start start ->
+          Optional.of(LiveStep.start(start.peer(), start.seq(), typed(start.value())));
+      case TraceEvent.Done done -> Optional.of(LiveStep.done(done.peer(), done.seq()));
+      case TraceEvent.Kill kill -> Optional.of(LiveStep.crash(kill.peer()));
+      case TraceEvent.Restart restart -> Optional.of(LiveStep.restart(restart.peer()));
+      case TraceEvent.Partition partition -> Optional.of(stepForPartition(partition.cut()));
+      case TraceEvent.Heal _ -> Optional.of(LiveStep.heal());
+      case TraceEvent.Result _,
+          TraceEvent.Send _,
+          TraceEvent.Reply _,
+          TraceEvent.Deliver _,
+          TraceEvent.DeliverReply _,
+          TraceEvent.Drop _,
+          TraceEvent.Duplicate _,
+          TraceEvent.Timeout _,
+          TraceEvent.Timer _,
+          TraceEvent.Deaf _,
+          TraceEvent.Disk _,
+          TraceEvent.Log _,
+          TraceEvent.Note _ ->
+          Optional.empty();
+    };
   }
 
-  private static Optional<LiveStep> stepForCall(TraceEvent.Call call, Timeline run) {
-    String value = call.value() instanceof Value.Text text ? text.text() : "" + call.value();
-    if (run.isClient(call.peer())) {
-      StringJoiner command = new StringJoiner(" ").add(call.op());
-      if (!Objects.requireNonNullElse(call.key(), "").isEmpty()) {
-        command.add(call.key());
-      }
-      if (call.value() != null) {
-        command.add(value.isEmpty() ? "\"\"" : value);
-      }
-      return Optional.of(LiveStep.request(call.peer(), command.toString()));
-    } else if (run.hasClients()) {
-      return Optional.empty(); // The store's servers will make their calls to Paxos themselves.
+  /** The command that a user would type for a client's operation. */
+  private static String command(TraceEvent.Invoke call) {
+    StringJoiner command = new StringJoiner(" ").add(call.op());
+    if (!call.key().isEmpty()) {
+      command.add(call.key());
     }
-    return switch (call.op()) {
-      case "start" -> Optional.of(LiveStep.start(call.peer(), call.seq(), value));
-      case "done" -> Optional.of(LiveStep.done(call.peer(), call.seq()));
-      default -> Optional.empty();
-    };
+    if (call.value() != null) {
+      String value = typed(call.value());
+      command.add(value.isEmpty() ? "\"\"" : value);
+    }
+    return command.toString();
+  }
+
+  private static String typed(Value value) {
+    return value instanceof Value.Text(String text) ? text : value.toString();
   }
 
   private static LiveStep stepForPartition(NetworkCut cut) {

@@ -183,10 +183,14 @@ public final class BallotAxis {
   }
 
   /** The label of a call, for which the axis leaves room on the lane before its symbol. */
-  public static String callLabel(TraceEvent.Call call, boolean namesInstance, Timeline run) {
-    if (!call.op().equals("start")) {
-      return call.op() + " " + call.seq();
-    }
+  public static String callLabel(TraceEvent.PeerCall call, boolean namesInstance, Timeline run) {
+    return switch (call) {
+      case TraceEvent.Start start -> startLabel(start, namesInstance, run);
+      case TraceEvent.Done done -> "done " + done.seq();
+    };
+  }
+
+  private static String startLabel(TraceEvent.Start call, boolean namesInstance, Timeline run) {
     // A bare number would look like a ballot, and a bare value beside a diamond like a decision.
     int end = run.lastOfStep(run.indexOf(call.id()));
     boolean hasLearned = Acceptors.of(run).at(end, call.seq(), call.peer()).chosen() != null;
@@ -322,12 +326,12 @@ public final class BallotAxis {
     if (sent >= 0 && run.arrows().leaving(sent).noneMatch(Arrow::loopback)) {
       double flight = density.flight / (run.event(sent) instanceof TraceEvent.Send ? 1 : 2);
       position = Math.max(position, positionOf(sent) + flight);
-    } else if (event instanceof TraceEvent.Call call) {
+    } else if (event instanceof TraceEvent.PeerCall call) {
       // The calls of one instant line up.
       for (int index = first;
           index >= 0 && run.time(index) == call.t();
           index = events.nextSetBit(index + 1)) {
-        if (run.event(index) instanceof TraceEvent.Call other) {
+        if (run.event(index) instanceof TraceEvent.PeerCall other) {
           position =
               Math.max(
                   position, freeFromByLane.getOrDefault(other.peer(), 0.0) + labelWidth(other));
@@ -362,7 +366,7 @@ public final class BallotAxis {
     edge = Math.max(edge, position + Math.max(after, COLUMN / 2));
   }
 
-  private double labelWidth(TraceEvent.Call call) {
+  private double labelWidth(TraceEvent.PeerCall call) {
     double width = VoteBox.textWidth(callLabel(call, namesInstances, run)) + CALL_LABEL_MARGIN;
     return (width > MAX_CALL_LABEL ? MAX_CALL_LABEL / 2 : width) / stretch;
   }
@@ -443,18 +447,23 @@ public final class BallotAxis {
   }
 
   private static double symbolRadius(TraceEvent event) {
-    if (Origins.isCrashOrRestart(event)) {
-      return 14;
-    } else if (event instanceof TraceEvent.Result) {
-      return DIAMOND_RADIUS;
-    } else if (event instanceof TraceEvent.Call
-        || event instanceof TraceEvent.Timeout
-        || event instanceof TraceEvent.Deaf) {
-      return 7;
-    } else if (event instanceof TraceEvent.DeliverReply reply) {
-      return reply.from() == reply.to() ? 0 : 1;
-    }
-    return Timeline.isOnTheWay(event) ? 0 : 2;
+    return switch (event) {
+      case TraceEvent.Kill _, TraceEvent.Restart _ -> 14;
+      case TraceEvent.Result _ -> DIAMOND_RADIUS;
+      case TraceEvent.Call _, TraceEvent.Timeout _, TraceEvent.Deaf _ -> 7;
+      case TraceEvent.DeliverReply reply -> reply.from() == reply.to() ? 0 : 1;
+      case TraceEvent.Drop _, TraceEvent.Duplicate _ -> 0;
+      case TraceEvent.Send _,
+          TraceEvent.Reply _,
+          TraceEvent.Deliver _,
+          TraceEvent.Timer _,
+          TraceEvent.Partition _,
+          TraceEvent.Heal _,
+          TraceEvent.Disk _,
+          TraceEvent.Log _,
+          TraceEvent.Note _ ->
+          2;
+    };
   }
 
   /** The width that the lanes need, in pixels at scale 1. */

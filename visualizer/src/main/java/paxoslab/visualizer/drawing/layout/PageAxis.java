@@ -78,7 +78,7 @@ public final class PageAxis {
         }
       }
       // A client's operation needs room for its bar, and starts clear of the completed ones.
-      if (event instanceof TraceEvent.Call call && call.isStores()) {
+      if (event instanceof TraceEvent.Invoke) {
         position = Math.max(position, minCallPosition);
         callPositionByLane.put(lane, position);
       } else if (Operations.isCallOrResult(event)) {

@@ -17,7 +17,9 @@ public record LearnedDecision(int lane, int instance, Object value) {
   /** The decision that an event shows its peer to know, whether or not it is new. */
   public static Optional<LearnedDecision> at(Timeline timeline, int index) {
     TraceEvent event = timeline.event(index);
-    if (event instanceof TraceEvent.Result result && result.isChosen() && result.value() != null) {
+    if (event instanceof TraceEvent.StatusIs result
+        && result.isChosen()
+        && result.value() != null) {
       return Optional.of(new LearnedDecision(result.peer(), result.seq(), result.value()));
     }
     boolean isMessage = event instanceof TraceEvent.Send || event instanceof TraceEvent.Deliver;

@@ -30,7 +30,7 @@ import paxoslab.wire.Messages;
 /** The values that each proposer was asked to propose, the votes that it got, and what it sent. */
 public final class Proposers {
   private final Timeline run;
-  private final Map<Proposer, NavigableMap<Integer, TraceEvent.Call>> starts = new HashMap<>();
+  private final Map<Proposer, NavigableMap<Integer, TraceEvent.Start>> starts = new HashMap<>();
   private final Map<Proposer, NavigableSet<Integer>> prepares = new HashMap<>();
   private final Map<Proposer, Integer> lastRequests = new HashMap<>();
   private final Map<Ballot, Integer> firstPrepares = new HashMap<>();
@@ -73,11 +73,11 @@ public final class Proposers {
   /** Reads a peer's next event. */
   void observe(int index) {
     TraceEvent event = run.event(index);
-    if (event instanceof TraceEvent.Call call && call.op().equals("start")) {
+    if (event instanceof TraceEvent.Start call) {
       starts.computeIfAbsent(proposerAt(index), any -> new TreeMap<>()).put(index, call);
     } else if (event instanceof TraceEvent.Send send && run.matter().paxosInstance(index) >= 0) {
       observeRequest(index, send);
-    } else if (event instanceof TraceEvent.Result result && result.isChosen()) {
+    } else if (event instanceof TraceEvent.StatusIs result && result.isChosen()) {
       observeDecision(index);
     } else if (event instanceof TraceEvent.DeliverReply
         && Messages.isYes(run.carries(run.sent(index)))) {
@@ -279,7 +279,7 @@ public final class Proposers {
         .subMap(last < 0 ? last : run.lifeAt(last, lane), last + 1)
         .values()
         .stream()
-        .<Object>flatMap(start -> Stream.ofNullable(start.value()))
+        .<Object>map(TraceEvent.Start::value)
         .distinct()
         .toList();
   }

@@ -19,7 +19,7 @@ public record Captions(Timeline timeline) {
     }
     TraceEvent event = timeline.event(index);
     if (event instanceof TraceEvent.Note note && note.peer() == TraceEvent.NONE) {
-      return note.shown();
+      return note.shown(timeline::laneName);
     }
     return clause(index) + ".";
   }

@@ -25,12 +25,12 @@ public final class EventLabels {
   public static String shortLabel(TraceEvent event, Timeline timeline) {
     if (event instanceof TraceEvent.Reply reply && Replies.isAcceptorReply(reply.msg())) {
       return acceptorReplyLabel(reply, timeline);
-    } else if (event instanceof TraceEvent.Result result
+    } else if (event instanceof TraceEvent.StatusIs result
         && result.isChosen()
         && !timeline.hasClients()) {
       return "reports " + ValueLabel.format(result.value(), MAX_VALUE_LENGTH, timeline);
-    } else if (event instanceof TraceEvent.Call call && call.op().equals("done")) {
-      return "done " + call.seq();
+    } else if (event instanceof TraceEvent.Done done) {
+      return "done " + done.seq();
     }
     int index = timeline.indexOf(event.id());
     // A buggy server's request needn't match its state, so infer no action from it.

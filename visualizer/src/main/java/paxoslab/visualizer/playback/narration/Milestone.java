@@ -12,11 +12,15 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.check.ballots.MajorityTracker;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.MaxIs;
+import paxoslab.trace.TraceEvent.MinIs;
 import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Return;
+import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Votes;
-import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -96,9 +100,8 @@ public record Milestone(
    */
   public static List<Milestone> ofPeers(Timeline run, int defaultInstance) {
     Stream<Milestone> results =
-        run.where(Result.class::isInstance).stream()
-            .boxed()
-            .flatMap(i -> fromResult((Result) run.event(i), i, run, defaultInstance).stream());
+        RunIndex.eventsOfType(run.trace().events(), Result.class)
+            .flatMap(result -> fromResult(result, run, defaultInstance).stream());
     return firstOfEachKey(Stream.concat(decisions(run, defaultInstance).stream(), results));
   }
 
@@ -109,9 +112,8 @@ public record Milestone(
     for (int i = 0; i < run.size(); i++) {
       if (leaderChanges.contains(i)) {
         all.add(newLeader(i, leaderChanges.indexOf(i), run));
-      } else if (run.event(i) instanceof Result result && result.isStores()) {
-        // A client's operation completes.
-        fromResult(result, i, run, defaultInstance).ifPresent(all::add);
+      } else if (run.event(i) instanceof Return result) {
+        all.add(completion(result, run));
       } else {
         all.addAll(newEntries(i, run));
       }
@@ -179,42 +181,56 @@ public record Milestone(
   }
 
   /** The milestone, if any, in the result of a client's operation, of status() or of min(). */
-  private static Optional<Milestone> fromResult(
-      Result result, int index, Timeline run, int defaultInstance) {
-    String node = run.laneName(result.peer());
-    Optional<Value> returned = Optional.ofNullable(result.value());
-    String label =
-        returned.map(value -> ValueLabel.format(value, MAX_VALUE_LENGTH, run)).orElse("");
-    if (result.isStores()) {
-      // A client's operation completes.
-      var operationKey = new Key(Kind.CLIENT_RESULT, result.peer(), result.seq());
-      String sentence =
-          node + " gets " + (returned.isEmpty() ? "its reply" : "the result " + label);
-      return Optional.of(
-          new Milestone(operationKey, returned, label, sentence, node + " has no reply", index));
-    } else if (result.isChosen()) {
-      String suffix = instanceSuffix(result.seq(), defaultInstance);
-      return Optional.of(
-          new Milestone(
-              new Key(Kind.LEARNED, result.peer(), result.seq()),
-              returned,
-              label,
-              node + " learns " + label + suffix,
-              node + " has learned nothing" + suffix,
-              index));
-    } else if (ForgettingTracker.isMinAboveZero(result)) {
-      int lastForgotten = result.number() - 1;
-      String instances = (lastForgotten == 0 ? "instance " : "instances up to ") + lastForgotten;
-      return Optional.of(
-          new Milestone(
-              new Key(Kind.FORGOTTEN, result.peer(), lastForgotten),
-              lastForgotten,
-              instances,
-              node + " forgets " + instances,
-              node + " still keeps instance " + lastForgotten,
-              index));
-    }
-    return Optional.empty();
+  private static Optional<Milestone> fromResult(Result result, Timeline run, int defaultInstance) {
+    return switch (result) {
+      case Return returned -> Optional.of(completion(returned, run));
+      case StatusIs status when status.isChosen() ->
+          Optional.of(learning(status, run, defaultInstance));
+      case MinIs min when min.number() > 0 -> Optional.of(forgetting(min, run));
+      case StatusIs _, MinIs _, MaxIs _ -> Optional.empty();
+    };
+  }
+
+  private static Milestone completion(Return result, Timeline run) {
+    String client = run.laneName(result.peer());
+    String label = label(result.value(), run);
+    return new Milestone(
+        new Key(Kind.CLIENT_RESULT, result.peer(), result.seq()),
+        Optional.ofNullable(result.value()),
+        label,
+        client + " gets " + (result.value() == null ? "its reply" : "the result " + label),
+        client + " has no reply",
+        result.id());
+  }
+
+  private static Milestone learning(StatusIs status, Timeline run, int defaultInstance) {
+    String peer = run.laneName(status.peer());
+    String label = label(status.value(), run);
+    String suffix = instanceSuffix(status.seq(), defaultInstance);
+    return new Milestone(
+        new Key(Kind.LEARNED, status.peer(), status.seq()),
+        Optional.ofNullable(status.value()),
+        label,
+        peer + " learns " + label + suffix,
+        peer + " has learned nothing" + suffix,
+        status.id());
+  }
+
+  private static Milestone forgetting(MinIs min, Timeline run) {
+    String peer = run.laneName(min.peer());
+    int lastForgotten = min.number() - 1;
+    String instances = (lastForgotten == 0 ? "instance " : "instances up to ") + lastForgotten;
+    return new Milestone(
+        new Key(Kind.FORGOTTEN, min.peer(), lastForgotten),
+        lastForgotten,
+        instances,
+        peer + " forgets " + instances,
+        peer + " still keeps instance " + lastForgotten,
+        min.id());
+  }
+
+  private static String label(@Nullable Value value, Timeline run) {
+    return value == null ? "" : ValueLabel.format(value, MAX_VALUE_LENGTH, run);
   }
 
   /** True if the other milestone has the same key and the same outcome, at whatever time. */
@@ -265,7 +281,7 @@ public record Milestone(
       all.add(decision(majority.instance(), value, explanation, i, run, defaultInstance));
     }
     for (int i = 0; i < run.size(); i++) {
-      if (run.event(i) instanceof Result result && result.isChosen() && result.value() != null) {
+      if (run.event(i) instanceof StatusIs result && result.isChosen() && result.value() != null) {
         String explanation = " by " + run.laneName(result.peer());
         all.add(decision(result.seq(), result.value(), explanation, i, run, defaultInstance));
       }

@@ -37,7 +37,9 @@ record ClientRequests(Timeline timeline) {
             .ifPresent(operation -> lastReceived.put(List.of(lane, operation), sendIndex));
       } else if (events.get(i) && event instanceof TraceEvent.Timeout && timeline.isClient(lane)) {
         requestSends.set(Math.max(0, sendIndex));
-      } else if (events.get(i) && event instanceof TraceEvent.Result result && result.isChosen()) {
+      } else if (events.get(i)
+          && event instanceof TraceEvent.StatusIs result
+          && result.isChosen()) {
         Operations.of(timeline)
             .at(i)
             .map(operation -> lastReceived.get(List.of(lane, operation)))

@@ -54,14 +54,14 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
 
     Set<Integer> decidedInstances = new HashSet<>();
     for (int i = 0; i < run.size(); i++) {
-      if (run.event(i) instanceof TraceEvent.Result result && result.isChosen()) {
+      if (run.event(i) instanceof TraceEvent.StatusIs result && result.isChosen()) {
         firstDecisionReports.set(i, decidedInstances.add(result.seq()));
       }
     }
   }
 
   static boolean isStart(TraceEvent event) {
-    return event instanceof TraceEvent.Call call && call.op().equals("start");
+    return event instanceof TraceEvent.Start;
   }
 
   /** A repeated start is no proposal. */
@@ -133,7 +133,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     TraceEvent last =
         run.last(index, lane, event -> isProposal(event) || event instanceof TraceEvent.Kill)
             .orElse(null);
-    if (last instanceof TraceEvent.Call start) {
+    if (last instanceof TraceEvent.Start start) {
       Fate fate = Acceptors.of(run).at(index, start.seq(), lane).fate();
       if (fate == null || fate == Fate.PENDING) {
         Object sent = lastProposed(index, lane, start);
@@ -158,7 +158,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   }
 
   /** The value of a peer's last accept request since a call of start, or else that of the call. */
-  private @Nullable Object lastProposed(int index, int lane, TraceEvent.Call start) {
+  private @Nullable Object lastProposed(int index, int lane, TraceEvent.Start start) {
     for (int i = index; run.event(i).id() > start.id(); i--) {
       if (run.lane(i) == lane
           && run.carries(i) instanceof AcceptArgs accept
@@ -196,11 +196,11 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
   final Optional<String> serverProgress(int index, int lane) {
     TraceEvent event = run.event(index);
     String name = run.laneName(lane);
-    if (isProposal(event) && event instanceof TraceEvent.Call call) {
+    if (isProposal(event) && event instanceof TraceEvent.Start call) {
       return Optional.of(
           "%s proposes %s in instance %d"
               .formatted(name, ValueLabel.of(call.value(), run), call.seq()));
-    } else if (firstDecisionReports.get(index) && event instanceof TraceEvent.Result result) {
+    } else if (firstDecisionReports.get(index) && event instanceof TraceEvent.StatusIs result) {
       return Optional.of(
           "%s learns that %s is chosen in instance %d"
               .formatted(name, ValueLabel.of(result.value(), run), result.seq()));

@@ -27,7 +27,7 @@ record PeersRelevance(Timeline timeline) implements Relevance {
   @Override
   public BitSet withRounds(BitSet shown) {
     BitSet decisions =
-        timeline.where(event -> event instanceof TraceEvent.Result result && result.isChosen());
+        timeline.where(event -> event instanceof TraceEvent.StatusIs result && result.isChosen());
     BitSet sendingColumns = new BitSet();
     shown.stream()
         .filter(i -> timeline.event(i) instanceof TraceEvent.Send || decisions.get(i))

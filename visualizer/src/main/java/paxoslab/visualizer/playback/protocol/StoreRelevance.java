@@ -3,7 +3,6 @@ package paxoslab.visualizer.playback.protocol;
 import java.util.BitSet;
 import paxoslab.api.Request;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.ServerStores;
@@ -45,7 +44,7 @@ record StoreRelevance(Timeline timeline) implements Relevance {
     Request<?> request = timeline.matter().requestMessage(index);
     return (request != null && !Messages.isOfStore(request))
         || event instanceof TraceEvent.Timer
-        || (event instanceof Call call && !call.isStores())
-        || (event instanceof TraceEvent.Result result && !result.isStores());
+        || event instanceof TraceEvent.PeerCall
+        || event instanceof TraceEvent.PeerAnswer;
   }
 }

@@ -80,8 +80,9 @@ record EffectiveEvents(Timeline timeline) {
   /** True for the node and network events that always matter, as opposed to message events. */
   private static boolean isEffect(TraceEvent event) {
     return event instanceof TraceEvent.Call
-        || (event instanceof TraceEvent.Result result
-            && (result.isStores() || result.isChosen() || ForgettingTracker.isMinAboveZero(result)))
+        || event instanceof TraceEvent.Return
+        || (event instanceof TraceEvent.StatusIs status && status.isChosen())
+        || ForgettingTracker.isMinAboveZero(event)
         || Origins.isCrashOrRestart(event)
         || ActiveFaults.isNetworkEvent(event)
         || event instanceof TraceEvent.Note;

@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.PrepareReply;
+import paxoslab.trace.EventKinds;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Replies;
@@ -155,10 +156,8 @@ public record EventQuery(Timeline timeline, BitSet found) {
 
   /** Matches one event type. Its name in a trace is hyphenated, as in {@code deliver-reply}. */
   private IntPredicate eventTypeFilter(String kind) {
-    for (Class<?> type : TraceEvent.class.getPermittedSubclasses()) {
-      if (type.getSimpleName().replaceAll("(?<=[a-z])(?=[A-Z])", "-").equalsIgnoreCase(kind)) {
-        return i -> type.isInstance(timeline.event(i));
-      }
+    if (EventKinds.names().contains(kind)) {
+      return i -> EventKinds.nameOf(timeline.event(i)).equals(kind);
     }
     throw new IllegalArgumentException(
         "kind:%s: there is no such kind; try send, deliver, drop, prepare, promise or reject"

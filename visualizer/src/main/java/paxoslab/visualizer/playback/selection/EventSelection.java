@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
-import paxoslab.trace.TraceEvent.Call;
+import paxoslab.trace.TraceEvent.Start;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Arrows;
 import paxoslab.visualizer.playback.Findings;
@@ -373,12 +373,12 @@ public final class EventSelection {
 
   /** If the event proposes a Paxos value, all proposals for the same instance; otherwise none. */
   private IntStream competingProposals(int index) {
-    if (!(timeline.event(index) instanceof Call proposal && proposal.op().equals("start"))) {
+    if (!(timeline.event(index) instanceof Start proposal)) {
       return IntStream.empty();
     }
-    BitSet starts =
-        timeline.where(event -> event instanceof Call other && other.op().equals("start"));
-    return starts.stream().filter(i -> ((Call) timeline.event(i)).seq() == proposal.seq());
+    return timeline
+        .where(event -> event instanceof Start other && other.seq() == proposal.seq())
+        .stream();
   }
 
   /** The causes of the given events, with the replies that a server awaited before it responded. */

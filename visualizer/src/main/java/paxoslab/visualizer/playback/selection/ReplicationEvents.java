@@ -89,8 +89,8 @@ record ReplicationEvents(Timeline timeline) {
   /** The strings with which a client called the operation that an event is about. */
   private List<String> arguments(int index) {
     return Operations.of(timeline).at(index).stream()
-        .flatMap(
-            operation -> ((TraceEvent.Call) timeline.event(operation.call())).arguments().stream())
+        .flatMap(operation ->
+            ((TraceEvent.Invoke) timeline.event(operation.call())).arguments().stream())
         .map(value -> value instanceof Value.Text text ? text.text() : "")
         .filter(text -> !text.isEmpty())
         .toList();

@@ -194,10 +194,7 @@ final class ViolationDiagramEvents {
         run.last(
                 index,
                 run.lane(index),
-                event ->
-                    event instanceof TraceEvent.Call call
-                        && call.op().equals("start")
-                        && call.seq() == prepare.seq())
+                event -> event instanceof TraceEvent.Start call && call.seq() == prepare.seq())
             .ifPresent(start -> addFirstPrepares(run.indexOf(start.id()), events));
       }
     }
@@ -267,7 +264,7 @@ final class ViolationDiagramEvents {
 
   /** A store's cards may name a call of done() that has no number. */
   private void addCitedDone(BitSet events) {
-    run.where(event -> event instanceof TraceEvent.Call call && call.op().equals("done")).stream()
+    run.where(event -> event instanceof TraceEvent.Done).stream()
         .filter(index -> run.hasClients() && violation.evidence().contains(run.event(index).id()))
         .forEach(events::set);
   }
@@ -275,12 +272,7 @@ final class ViolationDiagramEvents {
   /** Adds each peer's last call of done(), and the last rise of min() at the violating peer. */
   private void addLastDone(BitSet events) {
     ForgettingTracker.of(run).lastDoneCalls(end).forEach(events::set);
-    run.last(
-            end,
-            violation.peer(),
-            event ->
-                event instanceof TraceEvent.Result result
-                    && ForgettingTracker.isMinAboveZero(result))
+    run.last(end, violation.peer(), ForgettingTracker::isMinAboveZero)
         .ifPresent(rise -> events.set(run.indexOf(rise.id())));
   }
 
@@ -322,7 +314,7 @@ final class ViolationDiagramEvents {
     }
   }
 
-  /** True if a node stops or resumes receiving, or has a note, which is how a pause is recorded. */
+  /** True if a node stops or resumes receiving, or has a note, such as that of a pause. */
   private static boolean isNodeFault(TraceEvent event) {
     return event instanceof TraceEvent.Deaf || event instanceof TraceEvent.Note;
   }

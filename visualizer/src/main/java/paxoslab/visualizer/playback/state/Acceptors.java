@@ -58,7 +58,7 @@ public final class Acceptors {
       LearnedDecision decision = LearnedDecision.at(timeline, i).orElse(null);
       if (decision != null) {
         learn(decision, i);
-      } else if (event instanceof TraceEvent.Result result && result.op().equals("status")) {
+      } else if (event instanceof TraceEvent.StatusIs result) {
         Acceptor acceptor = new Acceptor(result.seq(), result.peer());
         AcceptorState before = states.at(i, acceptor);
         // A proposer's status may be pending until its own announcement reaches it.
@@ -154,7 +154,7 @@ public final class Acceptors {
   }
 
   private static boolean isPending(TraceEvent event) {
-    return event instanceof TraceEvent.Result result && result.fate() == Fate.PENDING;
+    return event instanceof TraceEvent.StatusIs status && status.fate() == Fate.PENDING;
   }
 
   /** The state of a peer's acceptor right after the event at {@code index}. */

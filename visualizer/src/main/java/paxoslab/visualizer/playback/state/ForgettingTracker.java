@@ -71,7 +71,7 @@ public final class ForgettingTracker {
     this.timeline = timeline;
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
-      if (event instanceof TraceEvent.Call call && call.op().equals("done")) {
+      if (event instanceof TraceEvent.Done call) {
         firstDoneIndex = Math.min(firstDoneIndex, i);
         recordDone(i, call.peer(), call.peer(), call.seq());
       } else if (event instanceof TraceEvent.Deliver delivery
@@ -79,7 +79,7 @@ public final class ForgettingTracker {
         recordDone(i, delivery.to(), delivery.from(), announcement.seq());
         receivedNegativeDone.set(
             i, delivery.to(), announcement.seq() < 0 || receivedNegativeDone.at(i, delivery.to()));
-      } else if (event instanceof TraceEvent.Result result && result.op().equals("min")) {
+      } else if (event instanceof TraceEvent.MinIs result) {
         min.set(i, result.peer(), result.number());
         isMinOutdated.set(i, result.peer(), false);
       } else if (event instanceof TraceEvent.Kill kill
@@ -132,7 +132,7 @@ public final class ForgettingTracker {
   }
 
   private static boolean isCallOfDone(TraceEvent event) {
-    return event instanceof TraceEvent.Call call && call.op().equals("done");
+    return event instanceof TraceEvent.Done;
   }
 
   /** The events at which a peer learns a new done number, which determines what it may forget. */
@@ -211,7 +211,7 @@ public final class ForgettingTracker {
   }
 
   /** True for a result of min() above 0, which means that the peer has forgotten instances. */
-  public static boolean isMinAboveZero(TraceEvent.Result result) {
-    return result.op().equals("min") && result.number() > 0;
+  public static boolean isMinAboveZero(TraceEvent event) {
+    return event instanceof TraceEvent.MinIs min && min.number() > 0;
   }
 }

@@ -126,7 +126,7 @@ public record ObjectHistory(String name, List<Version> values) {
    */
   private static boolean returnsState(Timeline timeline, TimelineOperation operation) {
     return !operation.isPending()
-        && timeline.event(operation.result()) instanceof TraceEvent.Result result
+        && timeline.event(operation.result()) instanceof TraceEvent.Return result
         && result.value() != null
         && !(result.value() instanceof Value.Scalar(Boolean _));
   }
@@ -166,7 +166,7 @@ public record ObjectHistory(String name, List<Version> values) {
   public static String resultText(Timeline timeline, TimelineOperation operation) {
     TraceEvent end = operation.isPending() ? null : timeline.event(operation.result());
     return Wording.value(
-        end instanceof TraceEvent.Result result ? result.value() : null, Integer.MAX_VALUE);
+        end instanceof TraceEvent.Return result ? result.value() : null, Integer.MAX_VALUE);
   }
 
   /** The operations that wrote and overwrote the value which the given operation returned. */

@@ -16,9 +16,9 @@ import paxoslab.history.ClientLog;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header.Group;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Deliver;
-import paxoslab.trace.TraceEvent.Result;
+import paxoslab.trace.TraceEvent.Invoke;
+import paxoslab.trace.TraceEvent.Return;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Findings;
@@ -82,11 +82,8 @@ public final class Operations {
     ProposalMatcher matcher = new ProposalMatcher(timeline, bySend, byId);
     for (int i = 0; i < timeline.size(); i++) {
       TraceEvent event = timeline.event(i);
-      // A server proposes a value by calling Paxos's start().
-      Value proposed =
-          event instanceof Call call && call.op().equals("start") ? call.value() : null;
-      if (proposed != null && encodedIn(proposed).isEmpty()) {
-        byValue.put(proposed, matcher.match(proposed, i));
+      if (event instanceof TraceEvent.Start start && encodedIn(start.value()).isEmpty()) {
+        byValue.put(start.value(), matcher.match(start.value(), i));
       }
       int index = i;
       LearnedDecision decision = LearnedDecision.at(timeline, i).orElse(null);
@@ -101,7 +98,7 @@ public final class Operations {
   }
 
   /** Adds a client's operation with its requests. */
-  private void addOperation(Call call, @Nullable Result result, List<Send> sends) {
+  private void addOperation(Invoke call, @Nullable Return result, List<Send> sends) {
     List<String> objects = touchedObjects(call);
     List<Send> sendsWithId =
         sends.stream()
@@ -132,12 +129,12 @@ public final class Operations {
    * The keys or accounts that an operation touches. A service with only one such object calls it
    * "".
    */
-  private List<String> touchedObjects(Call call) {
+  private List<String> touchedObjects(Invoke call) {
     if (timeline.isPaxos()) {
-      return List.of(String.valueOf(call.key()));
+      return List.of(call.key());
     }
     List<Object> arguments = call.arguments().stream().map(Operations::toArgument).toList();
-    String key = call.key() == null || call.value() == null ? "" : call.key();
+    String key = call.value() == null ? "" : call.key();
     return timeline.lab().map(lab -> lab.objects(call.op(), arguments)).orElse(List.of(key));
   }
 
@@ -145,7 +142,7 @@ public final class Operations {
    * The label of an operation in a lab other than Paxos, with the quotes around object names
    * removed.
    */
-  private static String operationLabel(Call call, List<Send> requests, List<String> objects) {
+  private static String operationLabel(Invoke call, List<Send> requests, List<String> objects) {
     Object first = requests.isEmpty() ? null : requests.get(0).msg();
     Optional<String> declaredLabel =
         first instanceof LabRequest request ? RecordLabels.label(request.body()) : Optional.empty();
@@ -304,9 +301,7 @@ public final class Operations {
 
   /** True for the call or the result of a client's operation. */
   public static boolean isCallOrResult(TraceEvent event) {
-    return event instanceof Call call
-        ? call.isStores()
-        : event instanceof Result result && result.isStores();
+    return event instanceof Invoke || event instanceof Return;
   }
 
   /** The distinct operations that the given events belong to. */

@@ -146,7 +146,7 @@ record SerialReplay(Timeline timeline) {
 
   /** An operation as the lab's model knows it. */
   static Operation toModelOperation(Timeline timeline, TimelineOperation operation) {
-    TraceEvent.Call call = (TraceEvent.Call) timeline.event(operation.call());
+    TraceEvent.Invoke call = (TraceEvent.Invoke) timeline.event(operation.call());
     return new Operation(
         operation.client(), call.op(), "", call.arguments(), null, call.t(), Operation.PENDING);
   }

@@ -40,7 +40,7 @@ record ViolationObjects(String main, List<String> all, Set<TimelineOperation> op
    */
   static boolean isKey(String object, Timeline timeline) {
     return Operations.of(timeline).onKey(object).stream()
-        .map(operation -> (TraceEvent.Call) timeline.event(operation.call()))
+        .map(operation -> (TraceEvent.Invoke) timeline.event(operation.call()))
         .anyMatch(call -> call.arguments().contains(new Value.Text(object)));
   }
 

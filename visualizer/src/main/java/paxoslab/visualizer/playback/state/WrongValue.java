@@ -42,7 +42,7 @@ public record WrongValue(
     TraceEvent event = finding == null ? null : run.run().event(finding.at()).orElse(null);
     // If the history already shows a write taking effect twice, that explains the wrong result.
     boolean hasRepeatedWrite = history.effects().stream().anyMatch(ShardHistory.Effect::isRepeat);
-    if (event instanceof TraceEvent.Result result
+    if (event instanceof TraceEvent.Return result
         && finding != null
         && !(hasRepeatedWrite && finding.rule().equals(LabRules.ONCE.id()))
         && Findings.blamesResult(finding, run.indexOf(result.id()), run)

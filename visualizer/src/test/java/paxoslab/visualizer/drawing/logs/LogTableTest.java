@@ -139,11 +139,7 @@ class LogTableTest {
   void aCellNamesItsOperationUntilMinPassesIt(View view) throws IOException {
     open(SAVED + "logs/M08-20903.jsonl.gz");
     int forgets =
-        run.where(event ->
-                event instanceof TraceEvent.Result min
-                    && min.op().equals("min")
-                    && min.number() > 1)
-            .nextSetBit(0);
+        run.where(event -> event instanceof TraceEvent.MinIs min && min.number() > 1).nextSetBit(0);
 
     assertThat(column(draw(view, steps.atEvent(forgets - 1)), 1))
         .containsSequence("k0 += (2.1)", "c2 op 1")

@@ -57,7 +57,7 @@ class DemoRunTest {
     assertThat(violation.rule()).isEqualTo(Rules.VALUE_ADOPTED.id());
     assertThat(run.events())
         .anyMatch(event ->
-            event instanceof TraceEvent.Result status
+            event instanceof TraceEvent.StatusIs status
                 && status.fate() == Fate.CHOSEN
                 && status.id() < violation.at());
     assertThat(RunSources.find(run.header()).seededBug().pages()).hasSize(1);

@@ -194,7 +194,7 @@ class OperationsTest {
     int instance = operations.counterpart(append.call());
     assertThat(run.event(instance))
         .isInstanceOfSatisfying(
-            TraceEvent.Result.class, known -> assertThat(known.seq()).isEqualTo(2));
+            TraceEvent.StatusIs.class, known -> assertThat(known.seq()).isEqualTo(2));
     assertThat(operations.counterpart(instance)).isEqualTo(append.call());
     assertThat(operations.counterpart(operationLabelled("append(k, \"c\")").call())).isEqualTo(-1);
     assertThat(operations.counterpart(run.size() - 1)).isEqualTo(-1);
