@@ -1,9 +1,10 @@
 package paxoslab.child;
 
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.wire.RecordClass;
@@ -147,18 +148,25 @@ public final class Codec<T> {
   @SafeVarargs
   @SuppressWarnings({"unchecked", "varargs"}) // List.of only copies the array.
   public static <T> Codec<T> anyOf(String unionName, Codec<? extends T>... codecs) {
-    List<Class<?>> types = new ArrayList<>();
-    for (Codec<?> codec : codecs) {
-      types.add(codec.type);
+    Map<Class<?>, Integer> kindByType = new HashMap<>();
+    for (int kind = 0; kind < codecs.length; kind++) {
+      for (Class<?> type : classesOf(codecs[kind].type)) {
+        kindByType.put(type, kind);
+      }
     }
     List<Codec<? extends T>> alternatives = List.of(codecs);
     FrameDecoder<T> readAlternative = in -> in.oneOf(alternatives, unionName).read(in);
     return new Codec<>(
         Object.class,
         (out, value) -> {
-          int kind = types.indexOf(value.getClass());
+          int kind = Objects.requireNonNull(kindByType.get(value.getClass()), unionName);
           ((Codec<T>) alternatives.get(kind)).write(out.u8(kind), value);
         },
         in -> in.nested(unionName, readAlternative));
+  }
+
+  /** The type itself, or the classes that a sealed type permits. */
+  private static List<Class<?>> classesOf(Class<?> type) {
+    return type.isSealed() ? List.of(type.getPermittedSubclasses()) : List.of(type);
   }
 }

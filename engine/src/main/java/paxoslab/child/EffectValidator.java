@@ -104,11 +104,9 @@ final class EffectValidator {
           "it set a timer for an impossible time");
     } else if (effect instanceof Effect.DiskSync s) {
       require(s.timer() == nextTimer++, "it numbered its timers out of order");
-    } else if (effect instanceof Effect.PeerCalled c) {
+    } else if (effect instanceof Effect.PeerCalled) {
       require(nodes.isStore() && !isClient, "a node that isn't a server called start or done");
-      require(
-          c.op().equals("done") == (c.value() == null),
-          "it called start without a value, or done with one");
+
     } else if (effect instanceof Effect.Completed c) {
       require(pendingOperations.remove(c.call()), "it completed an operation that wasn't pending");
     } else if (effect instanceof Effect.StatusIs s) {

@@ -53,17 +53,30 @@ public sealed interface Effect {
   /** For the first time, {@code status(seq)} has returned a value although it isn't CHOSEN. */
   record StrayValue(int seq, Fate fate, @Nullable String at) implements Effect {}
 
-  /** The peer's answer to {@code op} ("min" or "max") is new or has changed. */
-  record NumberIs(String op, int number, @Nullable String at) implements Effect {}
+  /** The peer's answer to {@code min()} or {@code max()} is new or has changed. */
+  sealed interface NumberIs extends Effect {
+    int number();
 
-  /**
-   * A server calls its peer.
-   *
-   * @param op {@code start} or {@code done}; also {@code status}, if {@link Stimulus.Follow} asks
-   * @param value the proposed value, or the fate that status answers; null for {@code done}
-   */
-  record PeerCalled(String op, int seq, @Nullable Value value, @Nullable String at)
-      implements Effect {}
+    @Nullable String at();
+  }
+
+  record MinIs(int number, @Nullable String at) implements NumberIs {}
+
+  record MaxIs(int number, @Nullable String at) implements NumberIs {}
+
+  /** A server calls its peer about an instance. */
+  sealed interface PeerCalled extends Effect {
+    int seq();
+
+    @Nullable String at();
+  }
+
+  record StartCalled(int seq, Value value, @Nullable String at) implements PeerCalled {}
+
+  record DoneCalled(int seq, @Nullable String at) implements PeerCalled {}
+
+  /** A call of {@code status} and its answer, reported only if {@link Stimulus.Follow} asks. */
+  record StatusCalled(int seq, Fate fate, @Nullable String at) implements PeerCalled {}
 
   /**
    * A client's operation is complete.

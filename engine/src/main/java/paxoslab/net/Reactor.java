@@ -383,33 +383,53 @@ final class Reactor implements Conductor {
   }
 
   private void executeEffect(HostState from, Effect effect, Transport sender) {
-    if (effect instanceof Effect.SendRequest send) {
-      CallId call = new CallId(incarnation.node(), incarnation.number(), from.number, send.call());
-      from.pendingCalls.add(send.call());
-      TurnInput noReply = new TurnInput(from, new Stimulus.NoReply(send.call()), call);
-      schedule(
-          Header.RPC_TIMEOUT_MICROS,
-          () -> from.pendingCalls.contains(send.call()) ? noReply : null);
-      sender.send(send.to(), new Envelope(call, new Stimulus.Deliver(UNNUMBERED, send.request())));
-    } else if (effect instanceof Effect.SendReply send) {
-      CallId call = Objects.requireNonNull(from.unansweredRequests.remove(send.delivery()));
-      sender.send(
-          call.node(), new Envelope(call, new Stimulus.ReplyArrived(call.number(), send.reply())));
-    } else if (effect instanceof Effect.SetTimer setTimer) {
-      setTimer(from, setTimer.timer(), setTimer.micros());
-    } else if (effect instanceof Effect.DiskSync sync) {
+    switch (effect) {
+      case Effect.SendRequest request -> sendRequest(from, request, sender);
+      case Effect.SendReply reply -> sendReply(from, reply, sender);
+      case Effect.SetTimer(int timer, long micros) -> setTimer(from, timer, micros);
       // The log already holds the written data, so a sync only takes time.
-      setTimer(from, sync.timer(), SYNC_MICROS);
-    } else if (effect instanceof Effect.StatusIs status) {
-      statuses.put(status.seq(), status);
-    } else if (effect instanceof Effect.Completed completed) {
-      Objects.requireNonNull(from.result, "one operation at a time")
-          .complete(completed.value() instanceof Value.Text text ? text.text() : "");
-      idleClients.add(from);
-      pendingOperations.decrementAndGet();
-    } else if (effect instanceof Effect.Fault failure) {
-      fault = failure;
+      case Effect.DiskSync(int timer, _) -> setTimer(from, timer, SYNC_MICROS);
+      case Effect.StatusIs status -> statuses.put(status.seq(), status);
+      case Effect.Completed completed -> completeOperation(from, completed);
+      case Effect.Fault failure -> fault = failure;
+      case Effect.DiskWrite _,
+          Effect.NumberIs _,
+          Effect.PeerCalled _,
+          Effect.LogLine _,
+          Effect.StrayValue _ -> {
+        // These are only logged.
+      }
+      case Effect.DiskRead _,
+          Effect.Stopped _,
+          Effect.Located _,
+          Effect.Passed _,
+          Effect.Holds _,
+          Effect.MemorySize _ -> {
+        // These answer probes and audits, which a real run doesn't make.
+      }
     }
+  }
+
+  private void sendRequest(HostState from, Effect.SendRequest send, Transport sender) {
+    CallId call = new CallId(incarnation.node(), incarnation.number(), from.number, send.call());
+    from.pendingCalls.add(send.call());
+    TurnInput noReply = new TurnInput(from, new Stimulus.NoReply(send.call()), call);
+    schedule(
+        Header.RPC_TIMEOUT_MICROS, () -> from.pendingCalls.contains(send.call()) ? noReply : null);
+    sender.send(send.to(), new Envelope(call, new Stimulus.Deliver(UNNUMBERED, send.request())));
+  }
+
+  private static void sendReply(HostState from, Effect.SendReply send, Transport sender) {
+    CallId call = Objects.requireNonNull(from.unansweredRequests.remove(send.delivery()));
+    sender.send(
+        call.node(), new Envelope(call, new Stimulus.ReplyArrived(call.number(), send.reply())));
+  }
+
+  private void completeOperation(HostState client, Effect.Completed completed) {
+    Objects.requireNonNull(client.result, "one operation at a time")
+        .complete(completed.value() instanceof Value.Text(String text) ? text : "");
+    idleClients.add(client);
+    pendingOperations.decrementAndGet();
   }
 
   private void setTimer(HostState owner, int timer, long micros) {

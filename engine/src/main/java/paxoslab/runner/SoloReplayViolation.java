@@ -100,8 +100,10 @@ final class SoloReplayViolation {
     } else if (effect instanceof Effect.StatusIs status) {
       String value = status.value() == null ? "" : " " + Brief.of(status.value());
       return "%s returns status(%d) = %s%s".formatted(name, status.seq(), status.fate(), value);
-    } else if (effect instanceof Effect.NumberIs number) {
-      return "%s returns %s() = %d".formatted(name, number.op(), number.number());
+    } else if (effect instanceof Effect.MinIs min) {
+      return "%s returns min() = %d".formatted(name, min.number());
+    } else if (effect instanceof Effect.MaxIs max) {
+      return "%s returns max() = %d".formatted(name, max.number());
     } else if (effect instanceof Effect.DiskWrite write) {
       return write.value() == null
           ? "%s deletes %s".formatted(name, write.name())

@@ -84,17 +84,14 @@ public final class Journal {
   public void write(int node, Effect effect, int cause) {
     if (effect instanceof Effect.StatusIs s) {
       write((id, t) -> new StatusIs(id, t, node, s.seq(), s.fate(), s.value(), cause, s.at()));
-    } else if (effect instanceof Effect.NumberIs n) {
-      this.<TraceEvent>write((id, t) ->
-          n.op().equals("min")
-              ? new MinIs(id, t, node, n.number(), cause, n.at())
-              : new MaxIs(id, t, node, n.number(), cause, n.at()));
-    } else if (effect instanceof Effect.PeerCalled c) {
-      this.<TraceEvent>write((id, t) ->
-          c.op().equals("start")
-              ? new Start(
-                  id, t, node, c.seq(), java.util.Objects.requireNonNull(c.value()), cause, c.at())
-              : new Done(id, t, node, c.seq(), cause, c.at()));
+    } else if (effect instanceof Effect.MinIs n) {
+      write((id, t) -> new MinIs(id, t, node, n.number(), cause, n.at()));
+    } else if (effect instanceof Effect.MaxIs n) {
+      write((id, t) -> new MaxIs(id, t, node, n.number(), cause, n.at()));
+    } else if (effect instanceof Effect.StartCalled c) {
+      write((id, t) -> new Start(id, t, node, c.seq(), c.value(), cause, c.at()));
+    } else if (effect instanceof Effect.DoneCalled c) {
+      write((id, t) -> new Done(id, t, node, c.seq(), cause, c.at()));
     } else if (effect instanceof Effect.LogLine l) {
       write(
           (id, t) -> new TraceEvent.Log(id, t, node, l.text(), l.name(), l.value(), cause, l.at()));

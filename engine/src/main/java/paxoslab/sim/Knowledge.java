@@ -81,8 +81,10 @@ public final class Knowledge {
   void heard(int peer, Effect effect, int latestEvent) {
     if (effect instanceof Effect.StatusIs s) {
       status(peer, s.seq(), s.fate(), s.value());
-    } else if (effect instanceof Effect.NumberIs n) {
-      (n.op().equals("min") ? min : max)[peer] = n.number();
+    } else if (effect instanceof Effect.MinIs n) {
+      min[peer] = n.number();
+    } else if (effect instanceof Effect.MaxIs n) {
+      max[peer] = n.number();
     } else if (effect instanceof Effect.Holds holds) {
       held.put(peer, holds);
     } else if (effect instanceof Effect.MemorySize size) {

@@ -58,7 +58,7 @@ class EffectValidatorTest {
             new Effect.SendReply(4, new PrepareReply(true, 1, -1, null), null),
             new Effect.SetTimer(0, 0),
             new Effect.StatusIs(0, Fate.CHOSEN, X, null),
-            new Effect.NumberIs("min", -3, null)),
+            new Effect.MinIs(-3, null)),
         1_000);
     rules.check(List.of(new Effect.SendRequest(2, 1, new PrepareArgs(0, 1), null)), 2_000);
   }
@@ -66,7 +66,7 @@ class EffectValidatorTest {
   @Test
   void serverMayReadItsPeersStatus() throws BrokenFrameException {
     new EffectValidator(NodeList.store(1, 1), 0)
-        .check(List.of(new Effect.PeerCalled("status", 0, X, null)), 1_000);
+        .check(List.of(new Effect.StatusCalled(0, Fate.CHOSEN, null)), 1_000);
   }
 
   @Test
@@ -81,7 +81,7 @@ class EffectValidatorTest {
   @Test
   void effectOfADeadPeerIsRejected() {
     rules.onStimulus(new Stimulus.Kill());
-    Effect says = new Effect.NumberIs("max", 1, null);
+    Effect says = new Effect.MaxIs(1, null);
     assertThatThrownBy(() -> rules.check(List.of(says), 0))
         .isInstanceOf(BrokenFrameException.class)
         .hasMessage("a dead node acted");

@@ -135,7 +135,7 @@ class MisappliedOperationTest {
         } else if (stimulus instanceof Stimulus.TimerFired fired) {
           int seq = fired.timer();
           value = held.get(seq);
-          effects.add(new Effect.PeerCalled("status", seq, new Value.Text("CHOSEN"), READS));
+          effects.add(new Effect.StatusCalled(seq, Fate.CHOSEN, READS));
           List<String> lines = seq < held.size() - 1 ? List.of(READS, WRITES) : List.of(READS);
           if (stop < lines.size()) {
             effects.add(new Effect.Stopped(lines.get(stop)));

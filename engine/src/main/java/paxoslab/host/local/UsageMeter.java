@@ -87,8 +87,14 @@ final class UsageMeter {
       return "timers";
     } else if (effect instanceof Effect.DiskWrite || effect instanceof Effect.DiskSync) {
       return "disk operations";
+    } else if (effect instanceof Effect.PeerCalled call) {
+      return switch (call) {
+        case Effect.StartCalled _ -> "calls of start";
+        case Effect.DoneCalled _ -> "calls of done";
+        case Effect.StatusCalled _ -> "calls of status";
+      };
     }
-    return effect instanceof Effect.PeerCalled call ? "calls of " + call.op() : "other steps";
+    return "other steps";
   }
 
   private @Nullable Excess countSent(Record message) {

@@ -19,7 +19,6 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Encoder;
-import paxoslab.wire.Value;
 
 /** Wraps a server's Paxos peer, so that the server's calls appear in the trace. */
 final class WatchedPaxos implements Paxos {
@@ -37,7 +36,7 @@ final class WatchedPaxos implements Paxos {
     String at = node.guard.takeLine();
     node.watches.watch(seq);
     try {
-      Effect.PeerCalled start = new Effect.PeerCalled("start", seq, Encoder.proposal(value), at);
+      Effect.StartCalled start = new Effect.StartCalled(seq, Encoder.proposal(value), at);
       // At the limit on a turn's effects, name this call if it makes up more than half of them.
       long repeats = node.effects.isFull() ? countInTurn(start) : 0;
       if (2 * repeats > NodeLimits.MAX_EFFECTS_PER_TURN) {
@@ -54,7 +53,7 @@ final class WatchedPaxos implements Paxos {
     return node.effects.soFar().stream().filter(start::equals).count();
   }
 
-  private Effect.Fault busyLoopFault(Effect.PeerCalled start, long times) {
+  private Effect.Fault busyLoopFault(Effect.StartCalled start, long times) {
     int min = min();
     boolean forgotten = start.seq() < min;
     String text =
@@ -75,8 +74,7 @@ final class WatchedPaxos implements Paxos {
     node.watches.touch(seq);
     Status status = query(() -> peer.status(seq));
     if (node.probes.follows(seq)) {
-      Value fate = new Value.Text(status.fate().name());
-      node.effects.add(new Effect.PeerCalled("status", seq, fate, node.code.here()));
+      node.effects.add(new Effect.StatusCalled(seq, status.fate(), node.code.here()));
     }
     return status;
   }
@@ -84,7 +82,7 @@ final class WatchedPaxos implements Paxos {
   @Override
   public void done(int seq) {
     node.checkRunning();
-    node.effects.add(new Effect.PeerCalled("done", seq, null, node.guard.takeLine()));
+    node.effects.add(new Effect.DoneCalled(seq, node.guard.takeLine()));
     node.runPeerCall("done", () -> peer.done(seq));
   }
 

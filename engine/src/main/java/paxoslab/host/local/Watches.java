@@ -222,13 +222,13 @@ final class Watches {
     int newMin = peer.min();
     boolean changed = min == null || min != newMin;
     if (changed) {
-      effects.add(new Effect.NumberIs("min", newMin, line.get()));
+      effects.add(new Effect.MinIs(newMin, line.get()));
       min = newMin;
     }
     int newMax = peer.max();
     if (max == null || max != newMax) {
       max = newMax;
-      effects.add(new Effect.NumberIs("max", newMax, line.get()));
+      effects.add(new Effect.MaxIs(newMax, line.get()));
     }
     return changed;
   }

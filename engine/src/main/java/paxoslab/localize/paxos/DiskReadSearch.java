@@ -170,8 +170,7 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
     return run.blamedNodeReplay().replayUntilFault(turns).stream()
         .skip(first)
         .flatMap(List::stream)
-        .anyMatch(
-            e -> e instanceof Effect.NumberIs is && is.op().equals("min") && is.number() >= min);
+        .anyMatch(e -> e instanceof Effect.MinIs is && is.number() >= min);
   }
 
   /** The records that the peer did write are correct, so they leave the evidence. */

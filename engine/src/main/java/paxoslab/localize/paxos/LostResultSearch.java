@@ -90,22 +90,22 @@ final class LostResultSearch {
               .filter(status ->
                   status.fate() == wrong.fate() && Objects.equals(status.value(), wrong.value()))
               .isPresent();
-      case MinIs wrong -> endsWithNumber(turns, "min", wrong.number());
-      case MaxIs wrong -> endsWithNumber(turns, "max", wrong.number());
+      case MinIs wrong -> endsWithNumber(turns, Effect.MinIs.class, wrong.number());
+      case MaxIs wrong -> endsWithNumber(turns, Effect.MaxIs.class, wrong.number());
     };
   }
 
-  private boolean endsWithNumber(List<IsolatedPeer.Turn> turns, String method, int number) {
+  private boolean endsWithNumber(
+      List<IsolatedPeer.Turn> turns, Class<? extends Effect.NumberIs> kind, int number) {
     return peer.lastTurnEffects(turns).stream()
-        .anyMatch(effect ->
-            effect instanceof Effect.NumberIs answer
-                && answer.op().equals(method)
-                && answer.number() == number);
+        .filter(kind::isInstance)
+        .map(kind::cast)
+        .anyMatch(answer -> answer.number() == number);
   }
 
   private boolean changesMin(int turn) {
     return peer.lastTurnEffects(peer.turnsUpTo(turn)).stream()
-        .anyMatch(effect -> effect instanceof Effect.NumberIs number && number.op().equals("min"));
+        .anyMatch(Effect.MinIs.class::isInstance);
   }
 
   /**

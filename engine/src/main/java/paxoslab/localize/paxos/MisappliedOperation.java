@@ -12,7 +12,7 @@ import paxoslab.check.store.StoreOperations;
 import paxoslab.diagnose.StoreText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.host.Effect;
-import paxoslab.host.Effect.PeerCalled;
+import paxoslab.host.Effect.StatusCalled;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.FailedRun;
@@ -51,7 +51,7 @@ public record MisappliedOperation(
     ChosenWrites log,
     Write suspect,
     PeerReplay server,
-    List<List<PeerCalled>> reads) {
+    List<List<StatusCalled>> reads) {
   /** An upper bound on the conditions evaluated in one turn. */
   private static final int MAX_CONDITIONS = 1 << 16;
 
@@ -80,7 +80,7 @@ public record MisappliedOperation(
     if (chosen == null || get.returned().equals(chosen.expectedValue())) {
       return Optional.empty();
     }
-    List<List<PeerCalled>> reads =
+    List<List<StatusCalled>> reads =
         new ServerReplay(server).statusCallsByTurn(server.turnBefore(get.reply().id()));
     for (Write write : chosen.writesOccurringTooOften(get.returned())) {
       Optional<Finding> found =
@@ -114,7 +114,7 @@ public record MisappliedOperation(
   private Optional<Finding> explainSkippedOrDuplicate(Finding finding) {
     int lastPendingTurn = -1; // The last turn in which it saw the instance undecided, if any.
     for (int turn = 1; turn < reads.size(); turn++) {
-      List<PeerCalled> turnReads = reads.get(turn);
+      List<StatusCalled> turnReads = reads.get(turn);
       if (turnReads.stream().anyMatch(this::readsSuspectsDecision)) {
         return explainMishandledDecision(finding, turn);
       } else if (turnReads.stream().anyMatch(read -> readsSuspectAs(read, Fate.FORGOTTEN))) {
@@ -193,7 +193,7 @@ public record MisappliedOperation(
         .followedBy(text);
   }
 
-  private boolean readsSuspectsDecision(PeerCalled read) {
+  private boolean readsSuspectsDecision(StatusCalled read) {
     return readsSuspectAs(read, Fate.CHOSEN);
   }
 
@@ -244,7 +244,7 @@ public record MisappliedOperation(
         .map(Place::withoutMethod);
   }
 
-  private List<PeerCalled> decisionsReadIn(int turn) {
+  private List<StatusCalled> decisionsReadIn(int turn) {
     return reads.get(turn).stream().filter(MisappliedOperation::isChosen).toList();
   }
 
@@ -269,7 +269,7 @@ public record MisappliedOperation(
         .map(laterRead -> describeSkippedInstance(finding, turn, laterRead));
   }
 
-  private Finding describeSkippedInstance(Finding finding, int turn, PeerCalled laterRead) {
+  private Finding describeSkippedInstance(Finding finding, int turn, StatusCalled laterRead) {
     String text =
         "%s continued with instance %d at %s, without the decision of instance %d"
             .formatted(serverName(), laterRead.seq(), laterRead.at(), suspect.seq());
@@ -330,12 +330,12 @@ public record MisappliedOperation(
         .valueOf(get.key(), turns, get.store().decisions().headMap(suspect.seq(), true));
   }
 
-  private boolean readsSuspectAs(PeerCalled read, Fate fate) {
-    return read.seq() == suspect.seq() && ServerReplay.returnedFate(read, fate);
+  private boolean readsSuspectAs(StatusCalled read, Fate fate) {
+    return read.seq() == suspect.seq() && read.fate() == fate;
   }
 
-  private static boolean isChosen(PeerCalled read) {
-    return ServerReplay.returnedFate(read, Fate.CHOSEN);
+  private static boolean isChosen(StatusCalled read) {
+    return read.fate() == Fate.CHOSEN;
   }
 
   /**
@@ -358,6 +358,7 @@ public record MisappliedOperation(
     turns.add(turn, new IsolatedPeer.Turn(now, new Stimulus.Follow(suspect.seq())));
     return server.lastTurnEffects(turns).stream()
         .takeWhile(effect -> !(effect instanceof Effect.Located))
-        .anyMatch(effect -> effect instanceof PeerCalled read && readsSuspectAs(read, Fate.CHOSEN));
+        .anyMatch(
+            effect -> effect instanceof StatusCalled read && readsSuspectAs(read, Fate.CHOSEN));
   }
 }

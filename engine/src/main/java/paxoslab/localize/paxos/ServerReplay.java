@@ -11,7 +11,6 @@ import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.PeerReplay;
 import paxoslab.trace.TraceEvent.StatusIs;
-import paxoslab.wire.Value;
 
 /** Queries the replay of a store's server for its values and its calls to its Paxos peer. */
 public record ServerReplay(PeerReplay server) {
@@ -32,7 +31,7 @@ public record ServerReplay(PeerReplay server) {
   }
 
   /** The status calls that a store's server made to its peer, in each turn up to this one. */
-  List<List<Effect.PeerCalled>> statusCallsByTurn(int lastTurn) {
+  List<List<Effect.StatusCalled>> statusCallsByTurn(int lastTurn) {
     List<IsolatedPeer.Turn> turns = server.turnsUpTo(lastTurn);
     turns.add(1, new IsolatedPeer.Turn(turns.get(0).nowMicros(), new Stimulus.Follow(0)));
     // The inserted turn shifts all others by one.
@@ -43,21 +42,16 @@ public record ServerReplay(PeerReplay server) {
   public Optional<String> lineOfDecision() {
     return statusCallsByTurn(server.turnCount() - 1).stream()
         .flatMap(List::stream)
-        .filter(read -> returnedFate(read, Fate.CHOSEN) && read.at() != null)
+        .filter(read -> read.fate() == Fate.CHOSEN && read.at() != null)
         .map(read -> String.valueOf(read.at()))
         .reduce((earlier, later) -> later);
   }
 
-  private static List<Effect.PeerCalled> readsIn(List<Effect> effects) {
+  private static List<Effect.StatusCalled> readsIn(List<Effect> effects) {
     return effects.stream()
-        .filter(effect -> effect instanceof Effect.PeerCalled call && call.op().equals("status"))
-        .map(Effect.PeerCalled.class::cast)
+        .filter(Effect.StatusCalled.class::isInstance)
+        .map(Effect.StatusCalled.class::cast)
         .toList();
-  }
-
-  /** True if the status call returned this fate. */
-  static boolean returnedFate(Effect.PeerCalled read, Fate fate) {
-    return new Value.Text(fate.name()).equals(read.value());
   }
 
   /** True if a server still makes all the calls to its peer that it made before the change. */

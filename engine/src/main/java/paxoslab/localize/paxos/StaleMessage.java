@@ -156,7 +156,7 @@ public final class StaleMessage {
     int min = 0;
     for (List<Effect> turn : turns) {
       for (Effect effect : turn) {
-        min = effect instanceof Effect.NumberIs n && n.op().equals("min") ? n.number() : min;
+        min = effect instanceof Effect.MinIs n ? n.number() : min;
       }
       mins.add(min);
     }

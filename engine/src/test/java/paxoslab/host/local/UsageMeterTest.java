@@ -9,7 +9,7 @@ import paxoslab.host.NodeLimits;
 import paxoslab.wire.Value;
 
 class UsageMeterTest {
-  private static final Effect START = new Effect.PeerCalled("start", 0, null, null);
+  private static final Effect START = new Effect.StartCalled(0, new Value.Text("x"), null);
   private static final Effect TIMER = new Effect.SetTimer(0, 1);
 
   private final UsageMeter meter = new UsageMeter();
