@@ -130,7 +130,6 @@ class ArchitectureTest {
           "localize.StallReport",
           "localize.StoppedRun",
           "recorder.ObjectReader",
-          "scenario.FirstUndecided",
           "scenario.PendingProposal",
           "scenario.Supervisor",
           "sim.Knowledge",
