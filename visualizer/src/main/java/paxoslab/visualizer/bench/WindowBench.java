@@ -73,7 +73,8 @@ public final class WindowBench implements Workload {
     Path page = Files.createTempFile("run", ".html");
     page.toFile().deleteOnExit();
     Stopwatch watch = new Stopwatch();
-    Timeline run = new Timeline(TraceFile.open(file).trace(), Notes.of(file));
+    TraceFile recorded = TraceFile.open(file);
+    Timeline run = new Timeline(recorded.trace(), Notes.of(file, recorded));
     new RunExporter(run, SnapshotOptions.DEFAULT).write(code, ExportKind.HTML, page, percent -> {});
     return watch.figure("exporting the slowest gallery run", watch.cpuSeconds(), "CPU-s", "5");
   }

@@ -101,8 +101,7 @@ public final class Branch {
     if (!option.isUnchanged()) {
       return label;
     }
-    boolean isReceived =
-        timeline.arrows().leaving(timeline.indexOf(option.messageId())).anyMatch(Arrow::isHeard);
+    boolean isReceived = timeline.arrows().leaving(option.messageId()).anyMatch(Arrow::isHeard);
     // Don't claim that a message arrives if nobody receives it in this run.
     if (option.kind() == WhatIfChange.Kind.DELIVER
         && (!isReceived || message(option).fates().size() > MAX_FATES_WITH_LONG_LABEL)) {
@@ -189,11 +188,10 @@ public final class Branch {
     BitSet causes = timeline.cached(Branch.class, this::findOutcomeCauses);
     boolean isBetweenServers =
         !timeline.isClient(message.from()) && !timeline.isClient(message.to());
-    int sendIndex = timeline.indexOf(message.sendId());
     return (isBetweenServers || timeline.peerLanes().size() == 1)
         && timeline
             .arrows()
-            .leaving(sendIndex)
+            .leaving(message.sendId())
             .anyMatch(arrow -> arrow.isHeard() && causes.get(arrow.end()));
   }
 
@@ -215,7 +213,7 @@ public final class Branch {
     return Stream.iterate(this, run -> run.change != null, run -> run.parent().orElseThrow())
         .flatMap(run -> Stream.ofNullable(run.change))
         .filter(ancestorChange -> ancestorChange.kind() == WhatIfChange.Kind.DELAY)
-        .map(ancestorChange -> timeline.indexOf(ancestorChange.messageId()))
+        .map(WhatIfChange::messageId)
         .toList();
   }
 }

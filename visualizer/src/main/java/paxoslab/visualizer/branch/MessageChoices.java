@@ -146,7 +146,7 @@ final class MessageChoices {
       return timeline.run().request(reply).stream()
           .flatMap(send -> timeline.run().eventsOfRequest(send, TraceEvent.class))
           .filter(e -> e instanceof TraceEvent.Timeout || e instanceof TraceEvent.DeliverReply)
-          .anyMatch(end -> end.id() <= timeline.event(lastEvent).id());
+          .anyMatch(end -> end.id() <= lastEvent);
     }
 
     /** A sentence on why a message can't arrive now; empty if it can. */
@@ -289,7 +289,7 @@ final class MessageChoices {
     }
 
     private DroppableMessages.Loss keys(Arrow arrow) {
-      return Objects.requireNonNull(keysBySendId.get(timeline.event(arrow.start()).id()));
+      return Objects.requireNonNull(keysBySendId.get(arrow.start()));
     }
   }
 }

@@ -176,7 +176,7 @@ final class MessageFateCaptions {
       // A trace shows the reply, but not whether the server executed the request again.
       return reaches + ", which replies " + MessageLabel.of(reply.msg(), run).text();
     } else if (reply != null && run.isPaxosAlone()) {
-      return "At last, " + describePaxosReply(receiver, run.indexOf(reply.id()));
+      return "At last, " + describePaxosReply(receiver, reply.id());
     }
     return reaches;
   }

@@ -46,8 +46,7 @@ public record NamedMessage(int note, InFlightMessage message) {
   /** The message that is sent, delivered or dropped at the event with an id. */
   static Optional<InFlightMessage> findMessage(int eventId, Branch original) {
     Timeline run = original.timeline();
-    int index = run.indexOf(eventId);
-    Arrow arrow = index < 0 ? null : run.arrows().at(index).orElse(null);
+    Arrow arrow = run.has(eventId) ? run.arrows().at(eventId).orElse(null) : null;
     if (arrow == null) {
       return Optional.empty();
     }
@@ -57,7 +56,7 @@ public record NamedMessage(int note, InFlightMessage message) {
         lastEvent >= arrow.start();
         lastEvent--) {
       for (InFlightMessage message : original.optionsAt(lastEvent).waiting()) {
-        if (message.sendId() == run.event(arrow.start()).id()) {
+        if (message.sendId() == arrow.start()) {
           return Optional.of(message);
         }
       }

@@ -17,6 +17,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 
@@ -80,7 +81,7 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
   private static String suggestNearestMessage(int eventId, Branch original) {
     Timeline run = original.timeline();
     return run.arrows().stream()
-        .map(arrow -> run.event(arrow.start()).id())
+        .map(Arrow::start)
         .sorted(Comparator.comparingInt(sendId -> Math.abs(sendId - eventId)))
         .flatMap(sendId -> NamedMessage.findMessage(sendId, original).stream())
         .findFirst()

@@ -7,6 +7,7 @@ import paxoslab.explore.LiveRun;
 import paxoslab.trace.Choice;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Timeline;
 
 /**
  * The difference between a what-if branch and its parent. It is either a fate for one message, such
@@ -125,5 +126,12 @@ public record WhatIfChange(
     values.putAll(choices);
     values.values().removeIf(value -> value == 0);
     return values;
+  }
+
+  /**
+   * The changed message's send in a branch; {@link TraceEvent#NONE} if its trace is cut earlier.
+   */
+  public int sendIn(Timeline branch) {
+    return branch.has(messageId) ? messageId : TraceEvent.NONE;
   }
 }

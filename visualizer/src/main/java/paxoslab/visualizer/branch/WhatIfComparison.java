@@ -62,14 +62,14 @@ final class WhatIfComparison {
 
     FirstDifference difference = FirstDifference.of(parentRun, branchRun);
     int divergence = difference.index();
-    int sendIndex = branchRun.indexOf(change.messageId());
-    // After the runs diverge, the same index means a different event in each.
-    int sendIndexInParent = sendIndex < divergence ? sendIndex : -1;
-    int instance = sendIndex < 0 ? 0 : Acceptors.of(branchRun).instance(sendIndex);
+    int sendId = change.sendIn(branchRun);
+    // After the runs diverge, the same id means a different event in each.
+    int sendIdInParent = sendId < divergence ? sendId : -1;
+    int instance = sendId < 0 ? 0 : Acceptors.of(branchRun).instance(sendId);
     PathToMilestone parentPath =
-        PathToMilestone.of(parentRun, divergence, sendIndexInParent, /* fate= */ null, instance);
+        PathToMilestone.of(parentRun, divergence, sendIdInParent, /* fate= */ null, instance);
     PathToMilestone branchPath =
-        PathToMilestone.of(branchRun, divergence, sendIndex, change.kind(), instance);
+        PathToMilestone.of(branchRun, divergence, sendId, change.kind(), instance);
     Milestone.Key question =
         preferLeaderChange(pickMilestone(parentPath, branchPath), parentPath, branchPath);
     parentPath = parentPath.withGoal(question);

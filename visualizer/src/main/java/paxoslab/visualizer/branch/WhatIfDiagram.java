@@ -49,7 +49,7 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
   public static WhatIfDiagram question(Timeline run, NamedMessage named) {
     WhatIfLayout.Choice open =
         new WhatIfLayout.Choice(/* asks= */ true, /* manual= */ false, /* late= */ List.of());
-    int targetSend = run.indexOf(named.message().sendId());
+    int targetSend = named.message().sendId();
     return upTo(run, named.decisionIndex(), targetSend, open, /* showsViolation= */ false);
   }
 
@@ -156,7 +156,7 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
       WhatIfChange change,
       WhatIfOutcome outcome,
       boolean showsParent) {
-    int targetSend = branch.indexOf(change.messageId());
+    int targetSend = change.sendIn(branch);
     int divergence = FirstDifference.of(parent, branch).index();
     WhatIfEvents inBranch =
         new WhatIfEvents(branch, targetSend, divergence, outcome.branchSummary());

@@ -156,7 +156,7 @@ public record WhatIfEvents(Timeline run, int targetSend, int divergence, RunSumm
    * run's violation if that is later.
    */
   public int lastDrawnEvent(BitSet kept) {
-    int violationIndex = run.trace().failure().map(run::indexOf).orElse(0);
+    int violationIndex = run.trace().failure().map(run::eventOf).orElse(0);
     int last = run.lastOfStep(Math.max(violationIndex, kept.length() - 1));
     // If the last step is a broadcast, include the proposer's handling of its own request.
     BitSet ownRequests =

@@ -116,7 +116,7 @@ public final class ClusterDrawing {
   public static Optional<Finding> violationAt(Timeline run, PlaybackMoment now) {
     return run.trace()
         .failure()
-        .filter(failure -> run.size() == 0 || run.indexOf(failure) <= now.index());
+        .filter(failure -> run.size() == 0 || run.eventOf(failure) <= now.index());
   }
 
   /**

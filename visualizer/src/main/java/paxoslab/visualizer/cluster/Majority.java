@@ -68,22 +68,18 @@ record Majority(
     }
     List<MajorityTracker.Reached> all = new ArrayList<>(List.of(first));
     Map<Integer, Set<Integer>> repliersByProposer = new HashMap<>();
-    for (int i = run.indexOf(first.event()); i < run.size(); i++) {
+    for (int i = first.event(); i < run.size(); i++) {
       for (Arrow reply : run.arrows().ending(i).filter(Arrow::isHeard).toList()) {
         Set<Integer> repliers =
             repliersByProposer.computeIfAbsent(reply.to(), any -> new TreeSet<>());
-        if (run.event(reply.start()).id() > first.event()
+        if (reply.start() > first.event()
             && run.carries(reply.start()) instanceof AcceptReply
             && Acceptors.of(run).instance(reply.start()) == first.instance()
             && repliers.add(reply.from())
             && repliers.size() == Votes.of(run).quorum()) {
           all.add(
               new MajorityTracker.Reached(
-                  run.event(i).id(),
-                  List.copyOf(repliers),
-                  first.instance(),
-                  first.ballot(),
-                  null));
+                  i, List.copyOf(repliers), first.instance(), first.ballot(), null));
         }
       }
     }
@@ -91,7 +87,7 @@ record Majority(
   }
 
   private static Majority convert(MajorityTracker.Reached reached, Timeline run) {
-    int index = run.indexOf(reached.event());
+    int index = reached.event();
     String text =
         isLabPhase2Message(index, run) && reached.value() instanceof Value.Text cell
             ? cell.text()
@@ -136,8 +132,7 @@ record Majority(
     for (int slot = 0; slot < log.size(); slot++) {
       NodeState.Cell cell = log.get(slot);
       if (cell.epoch() >= 0) {
-        counter.countAcceptance(
-            run.event(index).id(), server, slot, cell.epoch(), new Value.Text(cell.text()));
+        counter.countAcceptance(index, server, slot, cell.epoch(), new Value.Text(cell.text()));
       }
     }
   }

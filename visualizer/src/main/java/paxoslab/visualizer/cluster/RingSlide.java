@@ -110,7 +110,7 @@ public final class RingSlide {
   }
 
   private List<Integer> eventsCitedBy(Note note) {
-    return LectureStops.markedIndexes(note, run).stream()
+    return LectureStops.markedEvents(note, run).stream()
         .filter(event -> event <= lastShownEvent)
         .toList();
   }

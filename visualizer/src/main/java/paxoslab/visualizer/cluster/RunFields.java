@@ -73,7 +73,7 @@ public record RunFields(
   private static List<Column> chooseColumns(Timeline run, List<Node> nodes) {
     List<NodeFields> servers =
         run.peerLanes().stream().map(lane -> nodes.get(lane).fields()).toList();
-    int lastEventId = run.size() == 0 ? TraceEvent.NONE : run.event(run.size() - 1).id();
+    int lastEventId = run.size() - 1;
     List<Column> columns = new ArrayList<>();
     for (String declared : run.lab().map(Lab::fields).orElse(List.of())) {
       Matcher parts = HEADING_AND_SELECTOR.matcher(declared);
@@ -114,14 +114,15 @@ public record RunFields(
     return new RunFields(run, nodes, columns, whyMissing, sharedEvents);
   }
 
-  private int eventId(int index) {
-    int validIndex = Math.min(index, validEventCount - 1);
-    return run == null || validIndex < 0 ? TraceEvent.NONE : run.event(validIndex).id();
+  /** The event whose fields are shown: the given one, unless the replay has ended before it. */
+  private int shownEvent(int index) {
+    int event = Math.min(index, validEventCount - 1);
+    return run == null || event < 0 ? TraceEvent.NONE : event;
   }
 
   /** A node's fields, with the parts of those whose path is {@code opened}. */
   public List<NodeFields.Field> fieldsAt(int lane, int index, Set<String> opened) {
-    return nodes.isEmpty() ? List.of() : nodes.get(lane).fields().rowsAt(eventId(index), opened);
+    return nodes.isEmpty() ? List.of() : nodes.get(lane).fields().rowsAt(shownEvent(index), opened);
   }
 
   /** Why a node has no fields. */
@@ -129,7 +130,7 @@ public record RunFields(
     if (nodes.isEmpty()) {
       return whyMissing;
     }
-    Optional<DebugNotice> gap = nodes.get(lane).fields().whyUnavailable(eventId(index));
+    Optional<DebugNotice> gap = nodes.get(lane).fields().whyUnavailable(shownEvent(index));
     return gap.map(DebugNotice::text).orElse("It has no fields that can be shown.");
   }
 
@@ -142,7 +143,8 @@ public record RunFields(
   public Map<String, String> columnValues(int lane, int index) {
     Map<String, String> values = new LinkedHashMap<>();
     for (Column column : columns) {
-      Optional<String> value = nodes.get(lane).fields().select(column.selector(), eventId(index));
+      Optional<String> value =
+          nodes.get(lane).fields().select(column.selector(), shownEvent(index));
       value.ifPresent(text -> values.putIfAbsent(column.heading(), text));
     }
     return values;
@@ -152,13 +154,14 @@ public record RunFields(
   boolean hasChanged(int lane, String heading, int index) {
     return columns.stream()
         .filter(column -> column.heading().equals(heading))
-        .anyMatch(column -> nodes.get(lane).fields().hasChanged(column.selector(), eventId(index)));
+        .anyMatch(
+            column -> nodes.get(lane).fields().hasChanged(column.selector(), shownEvent(index)));
   }
 
   /** A node's running timeout, if it keeps one in a field. */
   public Optional<NodeTimeouts.Countdown> countdown(int lane, int index) {
     return nodes.isEmpty() || index >= validEventCount
         ? Optional.empty()
-        : nodes.get(lane).deadlines().at(eventId(index));
+        : nodes.get(lane).deadlines().at(shownEvent(index));
   }
 }

@@ -3,7 +3,6 @@ package paxoslab.visualizer.commands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -173,7 +172,7 @@ final class ExportCommand implements Callable<Integer> {
       SnapshotOptions options = new SnapshotOptions(at, wide, high, theme(), range, millis);
       TraceFile file = TraceFile.open(trace);
       file.problems().forEach(this::warn);
-      Notes notes = Notes.of(trace, file.trace());
+      Notes notes = Notes.of(trace, file);
       notes.warnings(file.trace()).forEach(this::warn);
       refuseWhatIsNotThere(file.trace());
       if (solution != null) {
@@ -201,8 +200,7 @@ final class ExportCommand implements Callable<Integer> {
 
   /** A slip of the pen must neither show another event nor make directories. */
   private void refuseWhatIsNotThere(Trace run) {
-    List<TraceEvent> events = run.events();
-    int last = events.isEmpty() ? at : events.getLast().id();
+    int last = run.events().isEmpty() ? at : run.events().size() - 1;
     if (at != TraceEvent.NONE && (at < 0 || at > last)) {
       throw new UserError("there is no event %d in %s; the last is %d".formatted(at, trace, last));
     }

@@ -95,9 +95,8 @@ final class Headline extends DiagramPainter {
     // The last step may reveal more of the violation's broadcast, and the count must not go back.
     int index =
         Math.min(plan.present(), plan.reveal() == null ? timeline.size() : plan.reveal().verdict());
-    int id = timeline.event(index).id();
     String time = VirtualTime.formatPrecise(timeline.time(index));
-    return "event %d of %d, %s".formatted(id, timeline.event(timeline.size() - 1).id(), time);
+    return "event %d of %d, %s".formatted(index, timeline.size() - 1, time);
   }
 
   // ---- boxes ----

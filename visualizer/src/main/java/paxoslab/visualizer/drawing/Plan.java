@@ -93,7 +93,7 @@ record Plan(
     Optional<Finding> focus =
         found.filter(any -> !content.asks() && !(content instanceof Content.Replay));
     Evidence proof = focus.map(one -> Evidence.of(one, run)).orElse(Evidence.NONE);
-    Optional<Integer> until = focus.map(one -> Math.max(now, run.indexOf(one)));
+    Optional<Integer> until = focus.map(one -> Math.max(now, run.eventOf(one)));
     Map<Integer, String> told =
         until.isEmpty() ? Map.of() : FindingText.captionsUpTo(run, until.get());
     return new Plan(
@@ -429,7 +429,7 @@ record Plan(
     } else if (reveal != null && reveal.instance() >= 0) {
       return reveal.instance();
     }
-    int broken = focus.map(finding -> timeline.indexOf(finding.at())).orElse(-1);
+    int broken = focus.map(Finding::at).filter(timeline::has).orElse(-1);
     boolean isAtStall = chosenMessage() < 0 && MissedDeadline.endsAt(present, timeline);
     if (isAtStall && Acceptors.stalledInstance(timeline) >= 0) {
       return Acceptors.stalledInstance(timeline);
@@ -465,8 +465,7 @@ record Plan(
   /** The colour of a value that is chosen: once that breaks a rule, it is red. */
   int chosenInk(int instance) {
     Optional<Finding> unsafe = focus.filter(finding -> finding.kind() != Finding.Kind.PROGRESS);
-    TraceEvent broken =
-        unsafe.map(f -> timeline.event(timeline.indexAtOrBefore(f.at()))).orElse(null);
+    TraceEvent broken = unsafe.map(f -> timeline.event(timeline.nearestEvent(f.at()))).orElse(null);
     boolean wrong = broken instanceof TraceEvent.StatusIs r && r.isChosen() && r.seq() == instance;
     return wrong && !isOutcome() && curtain().isOpen()
         ? sketch.theme().violation()
@@ -476,7 +475,7 @@ record Plan(
   /** The findings that are shown: none while a class guesses. */
   List<Finding> findings() {
     List<Finding> all = content.asks() ? List.of() : timeline.trace().findings();
-    return all.stream().filter(finding -> !isHidden(timeline.indexOf(finding))).toList();
+    return all.stream().filter(finding -> !isHidden(timeline.eventOf(finding))).toList();
   }
 
   /** The events that prove the finding in focus, by index, each with its number from 1. */
@@ -564,7 +563,7 @@ record Plan(
   boolean isBeforeThrow(int index) {
     return focus
         .filter(found -> found.rule().equals(HostRules.EXCEPTION_ESCAPED.id()))
-        .filter(found -> timeline.indexOf(found.at()) == index && index >= 0)
+        .filter(found -> found.at() == index && index >= 0)
         .filter(found -> found.peer() == timeline.lane(index))
         .map(found -> timeline.event(index))
         .filter(event ->

@@ -75,10 +75,7 @@ final class ShardProofMarks extends DiagramPainter {
         .filter(wait -> wait.index() <= plan.present())
         .forEach(this::drawBlockedOperation);
     plan.findings().stream().flatMapToInt(shards::rejections).forEach(this::drawRejection);
-    plan.findings().stream()
-        .map(timeline::indexOf)
-        .filter(i -> i >= 0)
-        .forEach(this::drawFailingRequest);
+    plan.findings().stream().map(timeline::eventOf).forEach(this::drawFailingRequest);
   }
 
   /**

@@ -38,7 +38,7 @@ record CourseGallery(Path root, Consumer<String> warnings) {
     if (recorded.events().isEmpty()) {
       throw new UserError(trace + " holds no events; there is nothing to show");
     }
-    Notes existingNotes = Notes.of(trace, recorded);
+    Notes existingNotes = Notes.of(trace, file);
     existingNotes.warnings(recorded).forEach(warnings);
     Map<Integer, Note> byEvent = mergedNotes(existingNotes, recorded, caption, question);
     GalleryFolders folders = GalleryFolders.of(null, root);

@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 import paxoslab.child.SandboxPolicy;
 import paxoslab.cli.common.LabContents;
 import paxoslab.lab.Labs;
-import paxoslab.trace.Trace;
 import paxoslab.visualizer.branch.NamedMessage;
 import paxoslab.visualizer.branch.NoWhatIfException;
 import paxoslab.visualizer.branch.RecordedWhatIfs;
@@ -72,7 +71,7 @@ record WhatIfRecorder(SandboxPolicy sandbox, Consumer<String> onError) {
   }
 
   private static Timeline open(Path file) throws IOException {
-    Trace trace = TraceFile.open(file).trace();
-    return new Timeline(trace, Notes.of(file, trace));
+    TraceFile recorded = TraceFile.open(file);
+    return new Timeline(recorded.trace(), Notes.of(file, recorded));
   }
 }

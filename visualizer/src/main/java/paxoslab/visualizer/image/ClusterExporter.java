@@ -40,7 +40,7 @@ public record ClusterExporter(
    */
   public void write(ExportKind kind, Path file, IntConsumer percent) throws IOException {
     PlaybackMoment still =
-        RunAnimation.of(run).atEvent(indexOrDefault(options.at(), run.violationOrLastIndex()));
+        RunAnimation.of(run).atEvent(eventOrDefault(options.at(), run.violationOrLastIndex()));
     switch (kind) {
       case PNG -> WholeFile.write(file, out -> ImageIO.write(frame(still, 0).paint(), "png", out));
       case SVG ->
@@ -50,14 +50,14 @@ public record ClusterExporter(
     }
   }
 
-  private int indexOrDefault(int eventId, int defaultIndex) {
-    return eventId == TraceEvent.NONE ? defaultIndex : run.indexAtOrBefore(eventId);
+  private int eventOrDefault(int eventId, int defaultEvent) {
+    return eventId == TraceEvent.NONE ? defaultEvent : run.nearestEvent(eventId);
   }
 
   private List<GifWriter.Frame> frames() {
     RunAnimation motion = RunAnimation.of(run);
-    int last = indexOrDefault(options.range().until(), run.violationOrLastIndex());
-    double startSecond = motion.secondsAt(indexOrDefault(options.range().from(), 0));
+    int last = eventOrDefault(options.range().until(), run.violationOrLastIndex());
+    double startSecond = motion.secondsAt(eventOrDefault(options.range().from(), 0));
     double secondsAtNormalSpeed = motion.secondsAt(last) - startSecond;
     double seconds = secondsAtNormalSpeed * options.frameMillis() / SnapshotOptions.FRAME_MILLIS;
     if (seconds > MAX_SECONDS) {

@@ -39,7 +39,7 @@ public record EventRange(int from, int until) {
     if (first >= end) {
       String requested =
           "from " + idOrDefault(from, "the first") + " until " + idOrDefault(until, "the last");
-      String available = timeline.event(0).id() + " to " + timeline.event(timeline.size() - 1).id();
+      String available = "0 to " + (timeline.size() - 1);
       throw new IllegalArgumentException("no event is " + requested + "; events are " + available);
     }
     if (end - first <= maxEvents) {
@@ -52,13 +52,13 @@ public record EventRange(int from, int until) {
     int startKeepingEnd = focus.last + 1 + (int) (maxEvents * FRACTION_AFTER_FOCUS) - maxEvents;
     int begin =
         Math.max(first, Math.min(spare >= 0 ? centredStart : startKeepingEnd, end - maxEvents));
-    String ids = timeline.event(begin).id() + " to " + timeline.event(begin + maxEvents - 1).id();
+    String ids = begin + " to " + (begin + maxEvents - 1);
     String description =
         String.format(Locale.ROOT, "events %s of %,d%s", ids, timeline.size(), focus.why);
     return new Excerpt(begin, begin + maxEvents, focus.last, Optional.of(description));
   }
 
-  /** The index range that an excerpt should show, and any remark on it for the notice. */
+  /** The range of events that an excerpt should show, and any remark on it for the notice. */
   private record Focus(int first, int last, String why) {}
 
   private Focus chooseFocus(Timeline timeline, int first, int end, int focusId) {
@@ -68,31 +68,30 @@ public record EventRange(int from, int until) {
                 timeline.trace().findings().stream())
             .filter(candidate -> focusId == TraceEvent.NONE || candidate.at() == focusId)
             .filter(candidate ->
-                violationIndex(timeline, candidate) >= first
-                    && violationIndex(timeline, candidate) < end)
+                violationEvent(timeline, candidate) >= first
+                    && violationEvent(timeline, candidate) < end)
             .findFirst();
     if (finding.isPresent()) {
-      int last = violationIndex(timeline, finding.get());
-      String why = ", around the violation at event " + timeline.event(last).id();
-      IntStream proof = finding.get().evidence().stream().mapToInt(timeline::indexOf);
-      return new Focus(proof.filter(i -> i >= 0).reduce(last, Math::min), last, why);
+      int last = violationEvent(timeline, finding.get());
+      String why = ", around the violation at event " + last;
+      int proofStart =
+          finding.get().evidence().stream().filter(timeline::has).reduce(last, Math::min);
+      return new Focus(proofStart, last, why);
     }
-    int focusIndex = focusId == TraceEvent.NONE ? -1 : timeline.indexAtOrBefore(focusId);
-    if (focusIndex >= first && focusIndex < end) {
-      return new Focus(focusIndex, focusIndex, ", around event " + focusId);
+    int focus = Math.min(focusId, timeline.size() - 1);
+    if (focus >= first && focus < end) {
+      return new Focus(focus, focus, ", around event " + focusId);
     }
     boolean atEnd = until != TraceEvent.NONE;
     return atEnd ? new Focus(end - 1, end - 1, "") : new Focus(first, first, "");
   }
 
   /**
-   * The index of the event that a violation refers to, or else of the event at which it was
-   * detected. The former is preferred, because a missed deadline is detected at the end of the run,
-   * far from its cause.
+   * The event that a violation refers to, or else the event at which it was detected. The former is
+   * preferred, because a missed deadline is detected at the end of the run, far from its cause.
    */
-  private static int violationIndex(Timeline timeline, Finding finding) {
-    int index = timeline.indexOf(finding.at());
-    return index >= 0 ? index : timeline.indexOf(finding);
+  private static int violationEvent(Timeline timeline, Finding finding) {
+    return timeline.has(finding.at()) ? finding.at() : timeline.eventOf(finding);
   }
 
   private static String idOrDefault(int id, String fallback) {
@@ -114,10 +113,9 @@ public record EventRange(int from, int until) {
     }
 
     /** Tells the file's readers which events it has, if some didn't fit. */
-    Optional<String> omission(Timeline run) {
-      return truncatedTo.map(any ->
-          "Single events outside %d to %d are left out."
-              .formatted(run.event(first).id(), run.event(end - 1).id()));
+    Optional<String> omission() {
+      return truncatedTo.map(
+          any -> "Single events outside %d to %d are left out.".formatted(first, end - 1));
     }
 
     List<Integer> indexes() {

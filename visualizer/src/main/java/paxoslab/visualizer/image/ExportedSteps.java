@@ -78,10 +78,7 @@ record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> omissi
             .mapToInt(steps::instance)
             .filter(instance -> instance >= 0)
             .summaryStatistics();
-    IntSummaryStatistics events =
-        numbers.stream()
-            .mapToInt(number -> run.event(steps.index(number)).id())
-            .summaryStatistics();
+    IntSummaryStatistics events = numbers.stream().mapToInt(steps::index).summaryStatistics();
     String subject =
         (instances.getCount() == 0 ? "" : range("instance", instances) + ", ")
             + range("event", events);

@@ -114,7 +114,7 @@ record HtmlExporter(
         Map.ofEntries(
             Map.entry("@TITLE@", SvgPainter.escape(title())),
             Map.entry("@OMITTED@", exportedSteps.omission().map(Wording::asHeadline).orElse("")),
-            Map.entry("@EVENTS@", events.omission(timeline).orElse("")),
+            Map.entry("@EVENTS@", events.omission().orElse("")),
             Map.entry("@THEME@", options.theme().name()),
             Map.entry("@WIDE@", Math.round(wide.width()) + " " + Math.round(wide.height())),
             Map.entry("@NARROW@", Math.round(NARROW_WIDTH) + " " + Math.round(narrow.height())),
@@ -166,8 +166,7 @@ record HtmlExporter(
    */
   private Map<String, Object> scriptData(
       PageParts parts, PageFrames frames, List<PageWhatIfs.Offer> whatIfs, LectureLinks links) {
-    List<Integer> eventIndexByFrame =
-        frames.all.stream().map(frame -> timeline.indexOf(frame.id())).toList();
+    List<Integer> eventByFrame = frames.all.stream().map(PageFrames.Frame::id).toList();
     Map<String, Object> page = new LinkedHashMap<>();
     page.put("marks", parts.shapeIds.keySet());
     page.put("words", parts.textIds.keySet());
@@ -175,8 +174,8 @@ record HtmlExporter(
     page.put("whatIfs", whatIfs);
     page.put("slides", frames.slideTitles);
     page.put("proof", frames.slideTitles.isEmpty() ? framesByProofPoint(frames) : Map.of());
-    page.put("findings", violationFrames(frames, eventIndexByFrame));
-    page.put("first", openingFrame(frames, eventIndexByFrame));
+    page.put("findings", violationFrames(frames, eventByFrame));
+    page.put("first", openingFrame(frames, eventByFrame));
     page.put("stops", frames.frameByStep.values());
 
     page.put("previous", links.previous());
@@ -186,9 +185,9 @@ record HtmlExporter(
   }
 
   /** The frames at which a rule is violated, except for violations outside the exported range. */
-  private List<Integer> violationFrames(PageFrames frames, List<Integer> eventIndexByFrame) {
+  private List<Integer> violationFrames(PageFrames frames, List<Integer> eventByFrame) {
     return timeline.findingIndexes().stream()
-        .map(index -> stepFrameAt(index, frames).orElse(eventIndexByFrame.indexOf(index)))
+        .map(index -> stepFrameAt(index, frames).orElse(eventByFrame.indexOf(index)))
         .filter(frame -> frame >= 0)
         .toList();
   }
@@ -198,10 +197,10 @@ record HtmlExporter(
    * Otherwise a failed run opens at its violation, and a lecture or a passing run at its first
    * step.
    */
-  private int openingFrame(PageFrames frames, List<Integer> eventIndexByFrame) {
+  private int openingFrame(PageFrames frames, List<Integer> eventByFrame) {
     if (options.at() != TraceEvent.NONE) {
-      int index = timeline.indexAtOrBefore(options.at());
-      return stepFrameAt(index, frames).orElse(Math.max(0, eventIndexByFrame.indexOf(index)));
+      int index = timeline.nearestEvent(options.at());
+      return stepFrameAt(index, frames).orElse(Math.max(0, eventByFrame.indexOf(index)));
     }
     int firstStepFrame =
         frames.frameByStep.isEmpty() ? 0 : frames.frameByStep.firstEntry().getValue();
@@ -209,7 +208,7 @@ record HtmlExporter(
       return firstStepFrame;
     }
     return Findings.mainViolation(timeline.trace())
-        .flatMap(violation -> stepFrameAt(timeline.indexOf(violation), frames))
+        .flatMap(violation -> stepFrameAt(timeline.eventOf(violation), frames))
         .orElse(firstStepFrame);
   }
 

@@ -45,7 +45,7 @@ record MermaidExporter(Timeline timeline) {
       Stream<Finding> findings = timeline.trace().findings().stream();
       findings.filter(finding -> finding.at() == event.id()).map(this::finding).forEach(lines::add);
     }
-    shown.omission(timeline).ifPresent(notice -> lines.add(note(/* lane= */ -1, notice)));
+    shown.omission().ifPresent(notice -> lines.add(note(/* lane= */ -1, notice)));
     return lines.toString();
   }
 

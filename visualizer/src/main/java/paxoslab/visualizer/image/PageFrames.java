@@ -188,7 +188,7 @@ final class PageFrames {
     }
     all.add(
         new Frame(
-            timeline.event(index).id(),
+            index,
             isSlide(type) ? slideTitles.size() : 0,
             stepNumber,
             parts.textId(type == FrameType.STEP ? steps.describePosition(stepNumber) : ""),
@@ -273,10 +273,9 @@ final class PageFrames {
    * Makes an animation from a few evenly spaced drawings of the frames since the previous slide.
    */
   private Animation diagramAnimation() {
-    int previousEventId = timeline.event(previousSlideEnd).id();
     List<List<List<Integer>>> drawings =
         all.stream()
-            .filter(frame -> frame.id > previousEventId)
+            .filter(frame -> frame.id > previousSlideEnd)
             .map(Frame::drawings)
             .distinct()
             .toList();

@@ -52,7 +52,7 @@ final class PageOverview {
         .flatMap(List::stream)
         .flatMap(sheet -> sheet.links.stream())
         .filter(link -> link.step < 0)
-        .map(link -> run.indexOf(link.event))
+        .map(link -> link.event)
         .filter(index -> numbers.contains(Math.min(steps.firstStepFrom(index), steps.size() - 1)))
         .toList();
   }
@@ -77,10 +77,7 @@ final class PageOverview {
             Stream.of(box.x(), box.y(), box.width(), box.height()).map(Math::round).toList();
         links.add(
             new Link(
-                bounds,
-                target.description(),
-                stepOf.apply(target).orElse(-1),
-                run.event(target.index()).id()));
+                bounds, target.description(), stepOf.apply(target).orElse(-1), target.index()));
       }
       sheets.add(new Sheet(parts.draw(size, layOut.andThen(OverviewLayout::draw)), links));
       row += layout.visibleRows();

@@ -135,7 +135,7 @@ final class PageText {
     }
     Finding violation = Evidence.latestViolation(timeline, index).orElse(null);
     String violationLine =
-        violation != null && timeline.indexOf(violation) == index ? violation.line() : null;
+        violation != null && timeline.eventOf(violation) == index ? violation.line() : null;
     Place line =
         Place.parse(violationLine)
             .or(() -> new EventLines(timeline).nearestLine(index))

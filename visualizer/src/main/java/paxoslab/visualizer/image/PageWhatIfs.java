@@ -73,7 +73,7 @@ record PageWhatIfs(Timeline lecture, WhatIf tree, PageParts parts) {
                   new Fate(
                       fate.shortcutKey(), tree.original().fateLabel(fate), outcome(message, fate)))
               .toList();
-      offers.add(new Offer(lecture.event(named.note()).id(), question, fates));
+      offers.add(new Offer(named.note(), question, fates));
     }
     return offers;
   }

@@ -166,8 +166,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     Diagram diagram = new Diagram(timeline, measure);
     LectureStops stops = LectureStops.of(timeline);
     boolean asked = options.at() != TraceEvent.NONE;
-    int stop =
-        asked || stops.notes().isEmpty() ? timeline.indexOf(options.at()) : stops.notes().lastKey();
+    int stop = asked || stops.notes().isEmpty() ? options.at() : stops.notes().lastKey();
     if (stops.notes().containsKey(stop) && !timeline.hasBallots()) {
       // These lectures come before the space-time diagram is explained.
       return new RingSlide(timeline, stops, stop, false).draw(size, measure);
@@ -179,13 +178,13 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
         && stops.notes().isEmpty()
         && timeline.trace().findings().isEmpty()) {
       Step event =
-          Steps.all(timeline, RunSources.NONE).atEvent(timeline.indexAtOrBefore(options.at()));
+          Steps.all(timeline, RunSources.NONE).atEvent(timeline.nearestEvent(options.at()));
       return diagram.draw(
           size, event.shown(), event.diagram(), event.text(), List.of(event.text()));
     }
     int end = Math.max(0, timeline.size() - 1);
-    int usual = Findings.mainViolation(timeline.trace()).map(timeline::indexOf).orElse(end);
-    return diagram.draw(size, asked ? timeline.indexAtOrBefore(options.at()) : usual);
+    int usual = Findings.mainViolation(timeline.trace()).map(timeline::eventOf).orElse(end);
+    return diagram.draw(size, asked ? timeline.nearestEvent(options.at()) : usual);
   }
 
   /** The type of a slide of the same size, as far as the lanes fit. */

@@ -30,7 +30,7 @@ public final class SvgDiagrams implements DiagramMaker {
     int neededHeight = MARGINS + trace.header().nodes().size() * LANE_HEIGHT;
     int height = Math.max(DrawingOptions.MIN_HEIGHT, Math.min(MAX_HEIGHT, neededHeight));
     Timeline run = new Timeline(trace);
-    int index = Findings.mainViolation(trace).map(run::indexOf).orElse(Math.max(0, run.size() - 1));
+    int index = Findings.mainViolation(trace).map(run::eventOf).orElse(Math.max(0, run.size() - 1));
     Drawing diagram =
         new Diagram(run, SvgPainter.measure())
             .draw(DrawingOptions.of(width, height, Theme.LIGHT), index);

@@ -13,7 +13,7 @@ import paxoslab.wire.Messages;
 
 /**
  * Looks up the message that an event sends, delivers, drops or replies to, and its Paxos fields.
- * Events are identified by their index in the timeline.
+ * Events are given by id.
  */
 public record EventMessages(Timeline timeline) {
   /** The Paxos instance of an event's call, result or message, or -1. */

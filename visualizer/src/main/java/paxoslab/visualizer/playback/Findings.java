@@ -50,9 +50,9 @@ public final class Findings {
           case WRONG_ANSWER, REPEATED -> true;
           case PROGRESS, EXPECTATION -> false;
           // A violation inside a server is detected at whichever event comes last.
-          case OTHER -> finding.law() != null && finding.evidence().contains(run.event(index).id());
+          case OTHER -> finding.law() != null && finding.evidence().contains(index);
         };
-    return concernsResult && run.indexOf(finding) == index;
+    return concernsResult && run.eventOf(finding) == index;
   }
 
   /** True if, according to the run's main violation, {@code result} is the only correct result. */

@@ -52,7 +52,7 @@ public record LaneOrder(List<Integer> ranks, List<Integer> hosts) {
   private static LaneOrder compute(Timeline timeline) {
     int laneCount = timeline.laneNames().size();
     int violation =
-        Findings.mainViolation(timeline.trace()).map(timeline::indexOf).orElse(timeline.size());
+        Findings.mainViolation(timeline.trace()).map(timeline::eventOf).orElse(timeline.size());
     // Each array gives the side of every lane in one partition.
     List<int[]> partitions =
         timeline.cuts().stream()

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.file.Notes;
 
@@ -30,17 +31,16 @@ public record LectureStops(
 
   /** The stops for the notes whose events exist in the run. */
   public static LectureStops of(Notes source, Timeline run) {
-    NavigableMap<Integer, Note> byIndex = new TreeMap<>();
-    source.all().forEach((event, note) -> byIndex.put(run.indexOf(event), note));
-    byIndex.remove(-1);
-    NavigableMap<Integer, Note> withText = new TreeMap<>(byIndex);
+    NavigableMap<Integer, Note> byEvent = source.all();
+    byEvent.keySet().removeIf(event -> !run.has(event));
+    NavigableMap<Integer, Note> withText = new TreeMap<>(byEvent);
     withText.values().removeIf(note -> note.text().isEmpty() && note.ask().isEmpty());
-    return new LectureStops(byIndex, withText);
+    return new LectureStops(byEvent, withText);
   }
 
-  /** The indexes of the events that a note points to. */
-  public static List<Integer> markedIndexes(Note note, Timeline run) {
-    return note.marks().stream().map(run::indexOf).filter(i -> i >= 0).toList();
+  /** The events that a note points to, as far as the run has them. */
+  public static List<Integer> markedEvents(Note note, Timeline run) {
+    return note.marks().stream().filter(run::has).toList();
   }
 
   /**
@@ -57,10 +57,10 @@ public record LectureStops(
     if (awaitsAnswer || note == null || note.ask().isEmpty()) {
       return index;
     }
-    int replyIndex = run.answer(index).map(reply -> run.indexOf(reply.id())).orElse(-1);
+    int replyId = run.answer(index).map(TraceEvent::id).orElse(-1);
     Stream<Integer> rejectionArrivals =
-        run.arrows().leaving(replyIndex).filter(Arrow::rejected).map(Arrow::end);
-    return Stream.concat(markedIndexes(note, run).stream(), rejectionArrivals)
+        run.arrows().leaving(replyId).filter(Arrow::rejected).map(Arrow::end);
+    return Stream.concat(markedEvents(note, run).stream(), rejectionArrivals)
         .reduce(run.lastOfStep(index), Math::max);
   }
 
@@ -81,7 +81,7 @@ public record LectureStops(
 
   /** The note that explains a violation and points to its events, if there is one. */
   public static Optional<Note> noteExplaining(Finding finding, Timeline timeline) {
-    return Optional.ofNullable(of(timeline).notes().get(timeline.indexOf(finding)))
+    return Optional.ofNullable(of(timeline).notes().get(timeline.eventOf(finding)))
         .filter(note -> note.labelsMarks() && !note.marks().isEmpty());
   }
 }

@@ -27,9 +27,9 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.file.Notes;
 
 /**
- * A trace, indexed for watching. Events are known by index (0 is the first); their place along the
- * diagram is a column. One column holds one step: a stimulus at a peer and what the peer did at
- * once.
+ * A trace, indexed for watching. Events are known by id, which is their index in the trace; their
+ * place along the diagram is a column. One column holds one step: a stimulus at a peer and what the
+ * peer did at once.
  */
 public final class Timeline {
   /** The parameters in the header of a run whose ballots mean nothing. */
@@ -40,7 +40,6 @@ public final class Timeline {
   private final TraceEvent[] events;
   private final int[] lanes;
   private final int[] columns;
-  private final int[] departures;
   private final int[] requests;
   private final BitSet beginsStep = new BitSet();
   private final List<String> laneNames;
@@ -75,12 +74,10 @@ public final class Timeline {
         IntStream.range(0, laneNames.size()).filter(l -> !isClient(l)).boxed().toList();
     this.lanes = new int[size()];
     this.columns = new int[size()];
-    this.departures = new int[size()];
     this.requests = new int[size()];
     for (int i = 0; i < lanes.length; i++) {
       TraceEvent event = event(i);
-      departures[i] = indexOf(event.send());
-      int earlier = event instanceof TraceEvent.Reply ? cause(i) : departures[i];
+      int earlier = event instanceof TraceEvent.Reply ? cause(i) : sent(i);
       requests[i] = event instanceof TraceEvent.Send ? i : earlier < 0 ? -1 : requests[earlier];
       lanes[i] = !isOnTheWay(event) ? event.peer() : sent(i) < 0 ? -1 : lanes[sent(i)];
       beginsStep.set(i, i == 0 || !continuesStep(i, event));
@@ -96,7 +93,7 @@ public final class Timeline {
   }
 
   public int violationOrLastIndex() {
-    return trace.failure().map(this::indexOf).orElse(size() - 1);
+    return trace.failure().map(this::eventOf).orElse(size() - 1);
   }
 
   /** The run's scenario with its title. */
@@ -110,17 +107,16 @@ public final class Timeline {
    */
   public Optional<String> scenarioAt(int index) {
     Finding failure = trace.failure().orElse(null);
-    if (failure != null && index == indexOf(failure)) {
+    if (failure != null && index == eventOf(failure)) {
       return trace.scenarioOf(failure);
     }
-    if (index < 0 || index >= size()) {
+    if (!has(index)) {
       return Optional.empty();
     }
     // A straggler from another scenario belongs to neither.
     int request = isPaxosAlone() ? matter().requestIndex(index) : -1;
-    Optional<String> scenario = trace.scenarioAt(event(index).id());
-    return scenario.filter(
-        _ -> request < 0 || scenario.equals(trace.scenarioAt(event(request).id())));
+    Optional<String> scenario = trace.scenarioAt(index);
+    return scenario.filter(_ -> request < 0 || scenario.equals(trace.scenarioAt(request)));
   }
 
   public @Nullable Notes notes() {
@@ -185,25 +181,26 @@ public final class Timeline {
     return event(index).t();
   }
 
-  /** The index of the event with this id, or -1. */
-  public int indexOf(int id) {
-    int index = indexAtOrBefore(id);
-    return index < size() && event(index).id() == id ? index : -1;
+  /** False for {@link TraceEvent#NONE}, and for an id after the end of a shortened trace. */
+  public boolean has(int id) {
+    return id >= 0 && id < size();
   }
 
-  /** The index of the last event whose id is not above {@code id}; 0 if there is none. */
-  public int indexAtOrBefore(int id) {
+  /**
+   * The id itself if the trace has that event, or else the first or last one; 0 in an empty run.
+   */
+  public int nearestEvent(int id) {
     return Math.max(0, Math.min(id, size() - 1));
   }
 
   /** The index of the event that caused another one, or -1. */
   public int cause(int index) {
-    return indexOf(event(index).cause());
+    return event(index).cause();
   }
 
   /** The index at which the message left that arrives or is missed at an event, or -1. */
   public int sent(int index) {
-    return departures[index];
+    return event(index).send();
   }
 
   /** The index at which the request left that an event concerns, or -1. */
@@ -266,10 +263,7 @@ public final class Timeline {
     }
     List<Integer> proof = violation.marks().isEmpty() ? violation.evidence() : violation.marks();
     List<Integer> indexes =
-        Stream.concat(proof.stream(), Stream.of(violation.at()))
-            .map(this::indexOf)
-            .filter(index -> index >= 0)
-            .toList();
+        Stream.concat(proof.stream(), Stream.of(violation.at())).filter(this::has).toList();
     return !isClient(violation.peer())
         && indexes.stream().noneMatch(index -> isClient(lane(index)))
         && indexes.stream().anyMatch(index -> phase(index) != null && phase(index) != Phase.OTHER);
@@ -363,18 +357,17 @@ public final class Timeline {
 
   /** The faults in force right after an event; none for an index below 0. */
   public ActiveFaults faultsAfter(int index) {
-    int last = Math.min(index, size() - 1);
-    return faults().after(last < 0 ? TraceEvent.NONE : event(last).id());
+    return faults().after(Math.max(TraceEvent.NONE, Math.min(index, size() - 1)));
   }
 
   /** The index of the event that begins a fault. */
   public int startOf(InjectedFault fault) {
-    return indexOf(fault.start().id());
+    return fault.start().id();
   }
 
   /** The index of the event that ends a fault, or the number of events if none does. */
   public int endOf(InjectedFault fault) {
-    return faults().end(fault).map(end -> indexOf(end.id())).orElse(size());
+    return faults().end(fault).map(TraceEvent::id).orElse(size());
   }
 
   /** The index of the event that killed the peer for good, or the number of events if it lives. */
@@ -422,20 +415,21 @@ public final class Timeline {
    * The index of the event at which a finding shows, or of a later one that proves it; the last
    * event if it names none, or if it is about what never came.
    */
-  public int indexOf(Finding finding) {
-    int at = MissedDeadline.isReasonOf(finding) ? -1 : indexOf(finding.at());
-    int index = at < 0 ? -1 : finding.marks().stream().map(this::indexOf).reduce(at, Math::max);
-    return index >= 0 ? index : Math.max(0, size() - 1);
+  public int eventOf(Finding finding) {
+    if (MissedDeadline.isReasonOf(finding) || !has(finding.at())) {
+      return Math.max(0, size() - 1);
+    }
+    return finding.marks().stream().filter(this::has).reduce(finding.at(), Math::max);
   }
 
   /** The indexes at which the findings show. */
   public TreeSet<Integer> findingIndexes() {
-    return new TreeSet<>(trace.findings().stream().map(this::indexOf).toList());
+    return new TreeSet<>(trace.findings().stream().map(this::eventOf).toList());
   }
 
   /** The answer to the request that arrives at the event with this index, if there is one. */
   public Optional<TraceEvent.Reply> answer(int arrival) {
-    return lookUp.replyToDelivery(event(arrival).id());
+    return lookUp.replyToDelivery(arrival);
   }
 
   /** True if an event is what the network does to a message: it stands at its sender. */

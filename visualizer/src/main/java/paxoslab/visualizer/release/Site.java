@@ -157,9 +157,10 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
   }
 
   private Timeline open(Path file) throws IOException {
-    Trace trace = TraceFile.open(file).trace();
+    TraceFile recorded = TraceFile.open(file);
+    Trace trace = recorded.trace();
     Labs.tryLoadForDisplay(trace.header(), course.root());
-    Notes notes = Notes.of(file, trace);
+    Notes notes = Notes.of(file, recorded);
     Timeline run = new Timeline(trace, notes);
     // Make the paths relative, because the instructor edits these files in the project.
     Stream.concat(notes.warnings(trace).stream(), RecordedWhatIfs.of(run).problems().stream())

@@ -80,7 +80,7 @@ record Exchange(List<Round> rounds, List<Arrow> messages, boolean isResend, List
       if (!reply.isHeard() && Messages.isYes(run.carries(reply.start()))) {
         run.matter().requestSend(reply.start()).stream()
             .flatMap(request -> run.run().eventsOfRequest(request, TraceEvent.Timeout.class))
-            .map(timeout -> run.indexOf(timeout.id()))
+            .map(TraceEvent::id)
             .filter(reply::isUnderWay)
             .forEach(timeout -> promises.put(timeout, reply));
       }

@@ -57,7 +57,7 @@ final class FailureStory {
 
   FailureStory(Finding violation, Timeline run) {
     this.run = run;
-    this.violationIndex = run.indexOf(violation);
+    this.violationIndex = run.eventOf(violation);
     ProofContents contents = ProofContents.of(violation, run);
     this.drawnEvents = contents.events();
     this.arrows = contents.arrows();

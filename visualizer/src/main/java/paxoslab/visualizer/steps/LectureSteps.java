@@ -47,7 +47,7 @@ final class LectureSteps implements Steps {
   @Override
   public Step get(int number) {
     Stop stop = steps.get(number);
-    List<Integer> marks = stop.asks ? List.of() : LectureStops.markedIndexes(stop.note, run);
+    List<Integer> marks = stop.asks ? List.of() : LectureStops.markedEvents(stop.note, run);
     return new Step(
         stop.index,
         LectureStops.lastShownIndex(stop.note, stop.index, stop.asks, run),

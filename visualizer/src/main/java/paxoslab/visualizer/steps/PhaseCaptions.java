@@ -349,7 +349,7 @@ final class PhaseCaptions {
   private boolean followsAnotherReply(int drop) {
     return run.run().request(run.event(drop)).stream()
         .flatMap(request -> run.run().eventsOfRequest(request, TraceEvent.DeliverReply.class))
-        .anyMatch(reply -> run.indexOf(reply.id()) < drop);
+        .anyMatch(reply -> reply.id() < drop);
   }
 
   private String overtaking(Claim claim, List<Integer> voters) {

@@ -107,7 +107,7 @@ final class ReplaySteps implements Steps {
   }
 
   private Step violationStep(Finding violation) {
-    int index = run.indexOf(violation);
+    int index = run.eventOf(violation);
     List<Integer> evidence = List.copyOf(Evidence.of(violation, run).steps().values());
     Slide verdict = Slide.of(run, index, Optional.of(violation));
     return new Step(index, index, evidence, verdict, Content.Run.PROOF);
@@ -211,7 +211,7 @@ final class ReplaySteps implements Steps {
   @Override
   public Step atEvent(int index) {
     return Evidence.violationToShow(run, index)
-        .filter(violation -> run.indexOf(violation) == index)
+        .filter(violation -> run.eventOf(violation) == index)
         .map(this::violationStep)
         .orElseGet(() -> singleEventStep(index));
   }

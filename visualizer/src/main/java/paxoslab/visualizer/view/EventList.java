@@ -279,9 +279,7 @@ final class EventList extends BorderPane {
         row -> {
           int index = indexes == null ? row : indexes.get(row);
           return new Entry(
-              timeline.event(index).id(),
-              () -> new Captions(timeline).at(index),
-              () -> goToEvent.accept(index));
+              index, () -> new Captions(timeline).at(index), () -> goToEvent.accept(index));
         });
     followEvent();
   }

@@ -18,6 +18,7 @@ import javafx.scene.layout.VBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.diagnose.Hints;
+import paxoslab.trace.StoredIds;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
@@ -93,6 +94,9 @@ final class LabPane extends BorderPane implements Appearance, WhatIfHost {
 
   /** The file of the run; null if it was never saved. */
   @Nullable Path file;
+
+  /** The ids that the events have in {@link #file}. */
+  private StoredIds storedIds = new StoredIds();
 
   LabPane(
       String course,
@@ -190,11 +194,12 @@ final class LabPane extends BorderPane implements Appearance, WhatIfHost {
   /**
    * Receives the file of the run just shown. {@code anywhere} is true if no event was requested.
    */
-  void onFileOpened(Path path, boolean anywhere) {
+  void onFileOpened(Path path, StoredIds ids, boolean anywhere) {
     cluster.liveRuns.saveIfModified();
     file = path;
+    storedIds = ids;
 
-    lecture.open(path);
+    lecture.open(path, ids);
     if (anywhere) {
       player.setDetail(Detail.MAIN);
     }
@@ -245,7 +250,7 @@ final class LabPane extends BorderPane implements Appearance, WhatIfHost {
     if (branch.number() == 0 && file != null) {
       // As it was recorded, a run has its notes.
       display(recorded);
-      lecture.open(file);
+      lecture.open(file, storedIds);
     } else {
       display(revealed(run().branch(branch.timeline())));
     }

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.FileErrors;
+import paxoslab.trace.StoredIds;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
@@ -55,12 +56,12 @@ final class LectureController {
   // ---- notes ----
 
   /** Loads the notes of a trace, and reports any problem with them. */
-  void open(Path trace) {
+  void open(Path trace, StoredIds storedIds) {
     Timeline run = player.run().timeline();
     close();
     file = trace;
     try {
-      notes = Notes.of(trace.toAbsolutePath(), run.trace());
+      notes = Notes.of(trace.toAbsolutePath(), run.trace(), storedIds);
       stops = LectureStops.of(notes, run);
       player.useLectureStops(stops);
       notes.warnings(run.trace()).stream()

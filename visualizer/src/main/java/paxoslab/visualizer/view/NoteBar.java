@@ -59,7 +59,7 @@ final class NoteBar extends HBox {
       return;
     }
     player.pause();
-    eventId = run.timeline().event(run.index()).id();
+    eventId = run.index();
     Note note = notes.ownNote(eventId);
     originalNote = note == null ? new Note("") : note;
     eventLabel.setText("Note on event " + eventId);

@@ -138,7 +138,7 @@ final class SlideHeader extends HBox {
     positionLabel.setText(
         cursor.isOnStep()
             ? cursor.steps().describePosition(cursor.number())
-            : "event " + run.event(eventIndex).id());
+            : "event " + eventIndex);
 
     Styles.setShown(positionLabel, !player.isLecture());
 

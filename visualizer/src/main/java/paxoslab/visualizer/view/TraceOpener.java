@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
-import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LectureStops;
@@ -92,7 +91,7 @@ final class TraceOpener {
       TraceFile file =
           TraceFile.open(path, (events, bytesRead) -> reportProgress(request, events, bytesRead));
       RunSources code = RunSources.find(file.trace().header(), window.cluster.solutionName);
-      OpenRun screen = OpenRun.of(new Timeline(file.trace(), readNotes(path, file.trace())), code);
+      OpenRun screen = OpenRun.of(new Timeline(file.trace(), readNotes(path, file)), code);
       // Fill the cache of steps here, because for a long run that is too slow for the UI thread.
       Steps.of(screen.timeline(), LectureStops.of(screen.timeline()), screen.quotableSources())
           .get(0);
@@ -113,9 +112,9 @@ final class TraceOpener {
    * The notes on a run, or null if they can't be read. The lecture reports the error when it opens
    * them.
    */
-  private static @Nullable Notes readNotes(Path trace, Trace run) {
+  private static @Nullable Notes readNotes(Path trace, TraceFile file) {
     try {
-      return Notes.of(trace.toAbsolutePath(), run);
+      return Notes.of(trace.toAbsolutePath(), file);
     } catch (IOException e) {
       return null;
     }
@@ -142,8 +141,8 @@ final class TraceOpener {
     int startEventId = request.startEventId;
     boolean atDefaultEvent = startEventId == TraceEvent.NONE;
     Timeline run = screen.timeline();
-    int violationIndex = Findings.mainViolation(run.trace()).map(run::indexOf).orElse(0);
-    screen.playhead().seek(atDefaultEvent ? violationIndex : run.indexAtOrBefore(startEventId));
+    int violationIndex = Findings.mainViolation(run.trace()).map(run::eventOf).orElse(0);
+    screen.playhead().seek(atDefaultEvent ? violationIndex : run.nearestEvent(startEventId));
     window.show(screen);
     List<String> problems = new ArrayList<>(file.problems());
     int shownEventId = screen.playhead().event().map(TraceEvent::id).orElse(startEventId);
@@ -153,7 +152,7 @@ final class TraceOpener {
               .formatted(startEventId, request.path, shownEventId));
     }
     window.showNotice(String.join("\n", problems));
-    window.onFileOpened(request.path, atDefaultEvent);
+    window.onFileOpened(request.path, file.storedIds(), atDefaultEvent);
   }
 
   private void reportFailure(OpenRequest request, String reason) {

@@ -47,7 +47,7 @@ class WhatIfInstanceTest {
           WhatIfDiagram.upTo(
               run,
               change.lastSharedEvent(),
-              run.indexOf(change.messageId()),
+              change.messageId(),
               new WhatIfLayout.Choice(/* asks= */ true, /* manual= */ false, List.of()),
               /* showsViolation= */ false);
       assertThat(instances(question, run)).as(change.text()).containsExactly(instance);
@@ -67,7 +67,7 @@ class WhatIfInstanceTest {
   }
 
   private static int instanceOf(WhatIfChange change, Timeline run) {
-    return Acceptors.of(run).instance(run.indexOf(change.messageId()));
+    return Acceptors.of(run).instance(change.messageId());
   }
 
   private static Set<Integer> instances(WhatIfDiagram diagram, Timeline run) {

@@ -49,8 +49,8 @@ class ClusterHeadlinesTest {
   void aProposersCaptionNamesTheValueThatItSends() throws IOException {
     Timeline run = run("02-adoption");
 
-    assertThat(Protocol.of(run).node(run.indexOf(54), 2).role()).contains("second");
-    assertThat(Protocol.of(run).node(run.indexOf(58), 2).role()).contains("first");
+    assertThat(Protocol.of(run).node(54, 2).role()).contains("second");
+    assertThat(Protocol.of(run).node(58, 2).role()).contains("first");
   }
 
   @Test

@@ -80,7 +80,7 @@ class RingSlideTest {
 
   private static RingSlide slide(String lecture, int event, boolean waits) throws IOException {
     Timeline run = open(ROOT.resolve(lecture + ".jsonl"));
-    return new RingSlide(run, LectureStops.of(run), run.indexOf(event), waits);
+    return new RingSlide(run, LectureStops.of(run), event, waits);
   }
 
   @ParameterizedTest
@@ -95,7 +95,7 @@ class RingSlideTest {
         continue;
       }
       for (boolean waits : note.ask().isEmpty() ? List.of(false) : List.of(true, false)) {
-        String name = "%s, event %d".formatted(file, run.event(stop.getKey()).id());
+        String name = "%s, event %d".formatted(file, stop.getKey());
         int shown = LectureStops.lastShownIndex(note, stop.getKey(), waits, run);
         RingSlide slide = new RingSlide(run, stops, stop.getKey(), waits);
         List<String> drawn = words(slide.draw(FRAME, MEASURE));
@@ -107,7 +107,7 @@ class RingSlideTest {
         assertThat(words(slide.draw(FRAME, SvgPainter.measure())))
             .as(name)
             .noneMatch(text -> text.endsWith("…"));
-        for (int mark : waits ? List.<Integer>of() : LectureStops.markedIndexes(note, run)) {
+        for (int mark : waits ? List.<Integer>of() : LectureStops.markedEvents(note, run)) {
           assertLabels(drawn, run, mark, name);
         }
         assertFitsAPhone(slide, name);
@@ -192,7 +192,7 @@ class RingSlideTest {
         Stream.concat(run.arrows().leaving(mark), run.arrows().ending(mark)).toList()) {
       MessageLabel label = MessageLabel.of(arrow, run);
       assertThat(drawn)
-          .as("%s: the message of event %d", name, run.event(mark).id())
+          .as("%s: the message of event %d", name, mark)
           .anyMatch(text -> text.contains(label.text()) || text.contains(label.brief()));
     }
   }
@@ -268,7 +268,7 @@ class RingSlideTest {
   @Test
   void openQuestionHidesTheMajorityInTheClusterView() throws IOException {
     Timeline run = open(ROOT.resolve("docs/gallery/01-one-proposer.jsonl"));
-    PlaybackMoment now = RunAnimation.of(run).atEvent(run.indexOf(32));
+    PlaybackMoment now = RunAnimation.of(run).atEvent(32);
     ClusterDrawing cluster = new ClusterDrawing(run, now, FRAME, MEASURE);
     ClusterDrawing.Overlay plain = ClusterDrawing.Overlay.of(null);
 
@@ -312,8 +312,7 @@ class RingSlideTest {
     int choice = Votes.of(run).choices(2).firstKey();
 
     assertThat(clusterWords(run, choice)).contains("\"last\" is chosen in instance 2");
-    assertThat(clusterWords(run, run.indexOf(42)))
-        .doesNotContain("\"last\" is chosen in instance 2");
+    assertThat(clusterWords(run, 42)).doesNotContain("\"last\" is chosen in instance 2");
   }
 
   private static List<String> clusterWords(Timeline run, int index) {

@@ -87,7 +87,7 @@ final class BoxAudit {
         "isn't at its acceptor",
         index);
     // A box of an earlier page stands at the edge.
-    int arrival = run.indexOf(reply.cause());
+    int arrival = reply.cause();
     require(
         !layout.view().shows(arrival)
             || (place.right() >= layout.x(arrival)

@@ -623,6 +623,6 @@ final class DiagramAudit {
   }
 
   private String name(int index) {
-    return "event " + run.event(index).id();
+    return "event " + index;
   }
 }

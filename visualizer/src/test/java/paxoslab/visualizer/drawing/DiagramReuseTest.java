@@ -81,7 +81,7 @@ class DiagramReuseTest {
     assertThat(skipped).isNotEmpty();
     for (int i : skipped) {
       assertThat(content(diagram.drawLanes(FRAME, i, content)))
-          .as("event %d", run.event(i).id())
+          .as("event %d", i)
           .isEqualTo(content(diagram.drawLanes(FRAME, i - 1, content)));
     }
   }

@@ -68,10 +68,10 @@ class DiagramSlideTest {
       Content content = Content.Lecture.at(note, false, stops, run);
       DiagramLayout slide = diagram.layOutSlide(FRAME, shown, content, false, null);
       assertThat(numbers(diagram.drawColumns(PHONE, shown, content)))
-          .as("%s: the steps of slide %d on a phone", file, run.event(stop.getKey()).id())
+          .as("%s: the steps of slide %d on a phone", file, stop.getKey())
           .isEqualTo(numbers(slide.drawing()));
       Map<Integer, DiagramLayout> slidesByEvent = new HashMap<>();
-      LectureStops.markedIndexes(note, run).forEach(index -> slidesByEvent.put(index, slide));
+      LectureStops.markedEvents(note, run).forEach(index -> slidesByEvent.put(index, slide));
       // A question is about the stop's own event, and its answer may go on to later ones.
       slidesByEvent.putIfAbsent(
           stop.getKey(),
@@ -82,9 +82,7 @@ class DiagramSlideTest {
       for (int index : slidesByEvent.keySet()) {
         for (Arrow arrow : messagesAt(index, run)) {
           if (!isLabelled(arrow, slidesByEvent.get(index), run)) {
-            problems.add(
-                "slide %d, message %d"
-                    .formatted(run.event(stop.getKey()).id(), run.event(arrow.start()).id()));
+            problems.add("slide %d, message %d".formatted(stop.getKey(), arrow.start()));
           }
         }
       }

@@ -76,7 +76,7 @@ class DiagramTest {
   @Test
   void aNarrowPictureHasEveryStepInsteadOfTheTable() throws IOException {
     Timeline timeline = new Timeline(gallery("04-why-the-highest"));
-    int broken = timeline.indexOf(timeline.trace().failure().orElseThrow());
+    int broken = timeline.eventOf(timeline.trace().failure().orElseThrow());
     DrawingOptions frame = new DrawingOptions(530, 380, Theme.DARK, 1);
     assertThat(texts(new Diagram(timeline, MEASURE).drawLanes(frame, broken, Content.Run.PROOF)))
         .contains("1", "2", "p0")
@@ -350,7 +350,7 @@ class DiagramTest {
     b.finding("decides-after-heal", sent, 0, late, List.of(sent));
     Trace run = Samples.adapted(b.build());
     Timeline timeline = new Timeline(run);
-    assertThat(timeline.indexOf(run.findings().get(0))).isEqualTo(run.events().size() - 1);
+    assertThat(timeline.eventOf(run.findings().get(0))).isEqualTo(run.events().size() - 1);
     assertThat(texts(draw(run, run.events().size() - 1)))
         .contains("the test still waits after 30 s");
   }

@@ -158,21 +158,21 @@ class DiagramsMatchTracesTest {
         .ifPresent(finding ->
             views.check(
                 "proof",
-                run.indexOf(finding),
+                run.eventOf(finding),
                 Content.Run.PROOF,
                 ProofPoint.listFor(finding, run)));
-    int end = Findings.mainViolation(run.trace()).map(run::indexOf).orElse(run.size() - 1);
+    int end = Findings.mainViolation(run.trace()).map(run::eventOf).orElse(run.size() - 1);
     for (int present : new int[] {end / 2, end}) {
       views.check("whole run", present, Content.Run.WHOLE, List.of());
     }
     views.check("export", end, Content.Run.PROOF, List.of());
     // A report's command opens the violating event, which may lie long before a missed deadline.
     Findings.mainViolation(run.trace())
-        .filter(finding -> run.indexOf(finding.at()) >= 0)
+        .filter(finding -> run.has(finding.at()))
         .ifPresent(finding ->
             views.check(
                 "large export",
-                run.indexOf(finding.at()),
+                finding.at(),
                 Content.Run.PROOF,
                 ProofPoint.listFor(finding, run),
                 LARGE));
@@ -252,8 +252,7 @@ class DiagramsMatchTracesTest {
               new MessageAudit(run, facts, layout).problems(cards),
               new MarginAudit(run, layout, frame.theme(), present).problems())
           .flatMap(Set::stream)
-          .forEach(problem ->
-              problems.add("%s at event %d: %s".formatted(view, run.event(present).id(), problem)));
+          .forEach(problem -> problems.add("%s at event %d: %s".formatted(view, present, problem)));
     }
   }
 }

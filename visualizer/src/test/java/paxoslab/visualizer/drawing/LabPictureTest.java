@@ -52,7 +52,7 @@ class LabPictureTest {
   }
 
   private static Drawing draw(Timeline run) {
-    return draw(run, Findings.mainViolation(run.trace()).map(run::indexOf).orElseThrow());
+    return draw(run, Findings.mainViolation(run.trace()).map(run::eventOf).orElseThrow());
   }
 
   private static Drawing draw(Timeline run, int present) {
@@ -111,7 +111,7 @@ class LabPictureTest {
   void eachServerHasItsLog() throws IOException {
     Timeline run = run("raft", "figure-8b-early-commit");
     LogHistory log = ServerTable.of(run).log();
-    int broken = Findings.mainViolation(run.trace()).map(run::indexOf).orElseThrow();
+    int broken = Findings.mainViolation(run.trace()).map(run::eventOf).orElseThrow();
     assertThat(run.peerLanes())
         .extracting(lane -> log.at(broken, lane).stream().map(e -> e.epoch() + e.text()).toList())
         .containsExactly(
@@ -130,7 +130,7 @@ class LabPictureTest {
   @Test
   void theDiagramOfAProofDoesNotMoveBetweenEvents() throws IOException {
     Timeline run = run("raft", "forgotten-vote");
-    int broken = Findings.mainViolation(run.trace()).map(run::indexOf).orElseThrow();
+    int broken = Findings.mainViolation(run.trace()).map(run::eventOf).orElseThrow();
     List<Point> atTheMistake = numbers(run, broken, Content.Run.PROOF);
     assertThat(atTheMistake).hasSize(4);
     for (int present = 0; present < broken; present++) {

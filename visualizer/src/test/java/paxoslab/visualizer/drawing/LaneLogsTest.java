@@ -32,7 +32,7 @@ class LaneLogsTest {
     Timeline timeline =
         new Timeline(new Trace(run.header(), run.choices(), run.events(), List.of(other)));
     return new Diagram(timeline, (text, font) -> text.length() * font.size() * 0.5)
-        .draw(DrawingOptions.of(1920, 1080, THEME), timeline.indexOf(other));
+        .draw(DrawingOptions.of(1920, 1080, THEME), timeline.eventOf(other));
   }
 
   @Test

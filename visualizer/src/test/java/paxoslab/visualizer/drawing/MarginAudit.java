@@ -149,13 +149,13 @@ final class MarginAudit {
               || view.x(sent) >= x - 1
               || !VirtualTime.formatPrecise(run.time(sent)).equals(tick.text()),
           "tick: event %d stands before the tick of its time",
-          run.event(sent).id());
+          sent);
       int end = route.arrow().end();
       if (route.dropped() && end >= 0 && route.end().x() >= x) {
         require(
             run.time(end) >= micros(tick.text()) || TextAudit.isTime(tick.text(), run.time(end)),
             "loss: the cross of event %d stands under the later tick %s",
-            run.event(end).id(),
+            end,
             tick.text());
       }
     }
@@ -200,7 +200,7 @@ final class MarginAudit {
 
   private boolean hasEmptyDisk(TraceEvent event) {
     ReconstructedDisks disks = ReconstructedDisks.of(run);
-    return disks.areUsed() && disks.at(run.indexOf(event.id()), event.peer()).isEmpty();
+    return disks.areUsed() && disks.at(event.id(), event.peer()).isEmpty();
   }
 
   /** An ellipsis in a log stands for entries that are known. */
@@ -225,7 +225,7 @@ final class MarginAudit {
     return event instanceof TraceEvent.Reply reply
         && (reply.msg() instanceof PrepareReply || reply.msg() instanceof AcceptReply)
         && Messages.isYes(reply.msg())
-        && run.matter().instance(run.indexOf(reply.id())) == instance;
+        && run.matter().instance(reply.id()) == instance;
   }
 
   /** The index of the event after which the table is shown, according to the legend. */
@@ -234,7 +234,7 @@ final class MarginAudit {
       Matcher moment = MOMENT.matcher(entry.text());
       if (moment.matches()) {
         String id = moment.group(1);
-        return id == null ? run.size() - 1 : run.indexOf(Integer.parseInt(id));
+        return id == null ? run.size() - 1 : Integer.parseInt(id);
       }
     }
     return present;

@@ -57,7 +57,7 @@ final class MessageAudit {
     double rest = Math.abs(view.y(arrow.to()) - route.end().y());
     if (rest < 1 || rest >= view.laneHeight()) {
       String problem = rest < 1 ? "seems to arrive" : "seems to go to a nearer lane";
-      problems.add("stump: event %d %s".formatted(run.event(arrow.start()).id(), problem));
+      problems.add("stump: event %d %s".formatted(arrow.start(), problem));
     }
   }
 

@@ -63,7 +63,7 @@ final class ReplayAudit {
         broadcast.add(send);
         repeats |= !sent.add(List.of(send.from(), send.to(), send.msg()));
         if (repeats) {
-          broadcast.forEach(part -> resends.set(run.indexOf(part.id())));
+          broadcast.forEach(part -> resends.set(part.id()));
         }
       } else if (run.event(index) instanceof TraceEvent.DeliverReply arrival
           && arrival.from() != arrival.to()
@@ -193,7 +193,7 @@ final class ReplayAudit {
 
     /** A broadcast also stands for its sender's request to itself. */
     private boolean isDrawnRequest(TraceEvent.Send send) {
-      return drawn.get(run.indexOf(send.id()))
+      return drawn.get(send.id())
           || (send.from() == send.to()
               && drawn.stream()
                   .anyMatch(index ->

@@ -231,7 +231,7 @@ class ReplayScreensTest {
   @Test
   void aNumberedSendWithoutAnArrowSaysSo() throws IOException {
     open("T15");
-    int numberedSend = run.indexOf(run.trace().failure().orElseThrow().evidence().get(0));
+    int numberedSend = run.trace().failure().orElseThrow().evidence().get(0);
 
     assertThat(pictures.check(steps.get(steps.size() - 1)).routes())
         .noneMatch(route -> route.arrow().start() == numberedSend);
@@ -259,8 +259,8 @@ class ReplayScreensTest {
   @Test
   void aHandoverOfShardsIsNotNamedAfterAClientsOperation() throws IOException {
     open("W10");
-    TraceEvent.Start handover = (TraceEvent.Start) run.event(run.indexOf(1221));
-    TraceEvent.Start get = (TraceEvent.Start) run.event(run.indexOf(1409));
+    TraceEvent.Start handover = (TraceEvent.Start) run.event(1221);
+    TraceEvent.Start get = (TraceEvent.Start) run.event(1409);
 
     assertThat(ValueLabel.format(handover.value(), Wording.LABEL_VALUE, run)).doesNotContain("c1");
     assertThat(ValueLabel.format(get.value(), Wording.LABEL_VALUE, run)).contains("c1");

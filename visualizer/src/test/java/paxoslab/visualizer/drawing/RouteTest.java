@@ -89,7 +89,7 @@ class RouteTest {
     assertThat(layOut(run, event -> event.id() != lost).routes())
         .filteredOn(Route::dropped)
         .singleElement()
-        .matches(route -> route.arrow().end() == run.indexOf(lost));
+        .matches(route -> route.arrow().end() == lost);
   }
 
   @Test

@@ -55,9 +55,7 @@ class SlideColoursTest {
     for (int stop : LectureStops.of(run).notes().keySet()) {
       for (Theme theme : List.of(Theme.LIGHT, Theme.DARK)) {
         for (Drawing drawing : drawings(run, diagram, stop, theme)) {
-          String where =
-              "slide %d, %s, %.0f px: "
-                  .formatted(run.event(stop).id(), theme.name(), drawing.width());
+          String where = "slide %d, %s, %.0f px: ".formatted(stop, theme.name(), drawing.width());
           illegible(drawing).forEach(problem -> problems.add(where + problem));
           if (run.trace().findings().isEmpty()
               && drawing.marks().stream()

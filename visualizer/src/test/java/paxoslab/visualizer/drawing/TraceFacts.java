@@ -19,7 +19,6 @@ final class TraceFacts {
   private static final Pattern ENUM_TYPE = Pattern.compile("\\b\\w++\\$\\w++\\.");
 
   private final List<TraceEvent> events;
-  private final Map<Integer, Integer> indexes = new HashMap<>();
 
   /** By node, each text that it has handled, with the index at which it first did. */
   private final Map<Integer, Map<String, Integer>> texts = new HashMap<>();
@@ -27,7 +26,6 @@ final class TraceFacts {
   TraceFacts(Trace trace) {
     events = trace.events();
     for (int i = 0; i < events.size(); i++) {
-      indexes.put(events.get(i).id(), i);
       Map<String, Integer> known =
           texts.computeIfAbsent(events.get(i).peer(), any -> new HashMap<>());
       for (String text : texts(i)) {
@@ -36,15 +34,11 @@ final class TraceFacts {
     }
   }
 
-  int indexOf(int id) {
-    return indexes.getOrDefault(id, -1);
-  }
-
   /** The message that an event sends or delivers, or the value that it has. */
   private Stream<Object> content(int index) {
     TraceEvent event = events.get(index);
     if (event instanceof TraceEvent.Deliver || event instanceof TraceEvent.DeliverReply) {
-      return content(indexOf(event.send()));
+      return content(event.send());
     } else if (event instanceof TraceEvent.Send send) {
       return parts(send.msg());
     } else if (event instanceof TraceEvent.Reply reply) {
@@ -160,13 +154,13 @@ final class TraceFacts {
     long copies = 1 + fates.stream().filter(TraceEvent.Duplicate.class::isInstance).count();
     return copies
         > fates.stream()
-            .filter(e -> !(e instanceof TraceEvent.Duplicate) && indexOf(e.id()) <= until)
+            .filter(e -> !(e instanceof TraceEvent.Duplicate) && e.id() <= until)
             .count();
   }
 
   /** The index of the request that the reply at an event answers; -1 if the trace lacks it. */
   int request(int reply) {
-    int delivered = indexOf(events.get(reply).cause());
+    int delivered = events.get(reply).cause();
     int rpc = ((TraceEvent.Reply) events.get(reply)).rpc();
     return IntStream.range(0, Math.max(delivered, reply))
         .filter(i -> events.get(i) instanceof TraceEvent.Send send && send.rpc() == rpc)
@@ -184,7 +178,7 @@ final class TraceFacts {
       if (event instanceof TraceEvent.Disk disk
           && disk.peer() == node
           && disk.t() <= events.get(index).t()) {
-        if (disk.op() == TraceEvent.DiskOp.WRITE && (indexOf(disk.cause()) <= index)) {
+        if (disk.op() == TraceEvent.DiskOp.WRITE && disk.cause() <= index) {
           writes.add(disk);
         }
         writes.removeIf(write -> disk.op() == TraceEvent.DiskOp.LOST && write.id() == disk.cause());

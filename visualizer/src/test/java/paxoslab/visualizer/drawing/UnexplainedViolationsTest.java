@@ -38,7 +38,7 @@ class UnexplainedViolationsTest {
     b.finding("values-released", start, 0, "p0 still holds a value", List.of(min));
     Timeline run = new Timeline(b.build());
 
-    assertThat(Evidence.of(run).steps().values()).containsExactly(run.indexOf(min));
+    assertThat(Evidence.of(run).steps().values()).containsExactly(min);
   }
 
   @Test

@@ -34,7 +34,7 @@ class GalleryRunsTest {
   void withoutTheVoteOfP1AnotherValueIsChosen() throws Exception {
     WhatIf whatIf = GalleryRuns.whatIf(run("02-adoption"), null, SandboxPolicy.of(ROOT));
     Branch original = whatIf.original();
-    int asked = original.timeline().indexOf(24);
+    int asked = 24;
     WhatIfChange lost =
         Runs.changes(original, asked).stream()
             .filter(change -> change.text().startsWith("drop accept 3 \"first\" from p0 to p1"))
@@ -88,7 +88,7 @@ class GalleryRunsTest {
     WhatIf whatIf = GalleryRuns.whatIf(run("04-why-the-highest"), null, SandboxPolicy.of(ROOT));
     Branch original = whatIf.original();
     WhatIfChange lost =
-        Runs.changes(original, original.timeline().indexOf(78)).stream()
+        Runs.changes(original, 78).stream()
             .filter(change -> change.text().startsWith("drop the reply"))
             .findFirst()
             .orElseThrow();

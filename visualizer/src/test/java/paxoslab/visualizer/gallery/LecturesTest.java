@@ -211,7 +211,7 @@ class LecturesTest {
     Labs.tryLoadForDisplay(trace.header(), ROOT);
     Timeline run = new Timeline(trace, Notes.of(file, trace));
     LectureStops stops = LectureStops.of(run);
-    int index = run.indexOf(event);
+    int index = event;
     Content slide = Content.Lecture.at(stops.notes().get(index), false, stops, run);
     assertThat(
             new Diagram(run, SvgPainter.measure())

@@ -177,7 +177,7 @@ class ReplayPageTest {
   void aStoresPageShowsTheOperationsAndTheAddressNamesTheEventToOpenAt() throws Exception {
     Timeline run = new Timeline(StoreSample.staleRead());
     int asks = Operations.of(run).all().get(1).call();
-    List<String> doms = domsAfter(run.trace(), "#" + run.event(asks).id(), "", press("v"));
+    List<String> doms = domsAfter(run.trace(), "#" + asks, "", press("v"));
     assertThat(caption(doms.get(0))).isEqualTo(new Captions(run).at(asks));
     assertThat(doms.get(1))
         .contains(">append(k, \"a\")</text>", "s result equals this stale value<");
@@ -227,7 +227,7 @@ class ReplayPageTest {
     assertThat(caption(doms.get(1)))
         .contains("p1 is", "Wrong: p0 (your choice)", "It is <b>slow", "Right: p1");
     assertThat(caption(doms.get(2))).contains("Last");
-    assertThat(caption(doms.get(3))).isEqualTo(new Captions(timeline).at(timeline.indexOf(25)));
+    assertThat(caption(doms.get(3))).isEqualTo(new Captions(timeline).at(25));
     assertThat(caption(doms.get(4))).contains("First");
     assertThat(caption(doms.get(5))).as("with the letter keys turned off").contains("First");
   }
@@ -274,9 +274,9 @@ class ReplayPageTest {
   @Test
   void aQuestionWithoutAnAnswerShowsTheViolationAsItsAnswer() throws IOException {
     lecture = Notes.of(directory.resolve("run.jsonl"));
-    int broken = timeline.indexOf(run.findings().get(0));
+    int broken = timeline.eventOf(run.findings().get(0));
     Note question = new Note("", "Who errs?", List.of(), 0, "");
-    lecture.put(timeline.event(broken).id(), question);
+    lecture.put(broken, question);
     String answer = Slide.at(timeline, broken, null, false).sentence();
 
     assertThat(Slide.at(timeline, broken, question, true).sentence()).isEqualTo("Who errs?");

@@ -155,7 +155,7 @@ class RunOverviewTest {
     for (RowItem reply : row.items(Kind.REPLY, Kind.DROPPED_REPLY)) {
       List<TraceEvent> ends =
           run.trace().events().stream()
-              .filter(event -> run.sent(run.indexOf(event.id())) == reply.start())
+              .filter(event -> run.sent(event.id()) == reply.start())
               .toList();
       boolean arrives = ends.stream().anyMatch(TraceEvent.DeliverReply.class::isInstance);
       boolean isDropped = ends.stream().anyMatch(TraceEvent.Drop.class::isInstance);

@@ -68,7 +68,7 @@ class PlayheadTest {
     Timeline run = new Timeline(new TraceBuilder("T", "test", 3).build());
     Playhead playhead = new Playhead(run);
     playhead.seek(10);
-    playhead.seek(run.indexAtOrBefore(3));
+    playhead.seek(run.nearestEvent(3));
     playhead.seek(-1);
     assertThat(playhead.event()).isEmpty();
     assertThat(playhead.index()).isZero();

@@ -42,7 +42,7 @@ class ReleasedNotesTest {
         .hasSize(questions);
     assertThat(IntStream.range(0, steps.size()).mapToObj(steps::get))
         .hasSizeGreaterThanOrEqualTo(count + questions)
-        .map(step -> run.event(step.index()).id())
+        .map(step -> step.index())
         .containsAll(notes.all().keySet());
   }
 

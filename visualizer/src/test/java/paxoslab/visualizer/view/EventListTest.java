@@ -109,7 +109,7 @@ class EventListTest {
       pressEnter(list[0]);
     });
     assertThat(gone.poll(60, TimeUnit.SECONDS))
-        .isEqualTo(LONG.indexOf(LONG.trace().findings().get(0)));
+        .isEqualTo(LONG.eventOf(LONG.trace().findings().get(0)));
     Toolkit.onScreen(() -> assertThat(list[0].searchStatus.getText()).isEqualTo("1 event"));
     assertThat(gone).isEmpty();
   }

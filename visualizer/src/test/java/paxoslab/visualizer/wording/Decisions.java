@@ -143,12 +143,11 @@ public final class Decisions {
     int end = run.size() - 1;
     all.put(HEADLINE, new Captions(run).at(end / 2) + new Captions(run).at(end));
     for (Finding finding : Findings.mainViolation(run.trace()).stream().toList()) {
-      end = run.indexOf(finding);
+      end = run.eventOf(finding);
       all.merge(HEADLINE, Evidence.of(finding, run).verdict(), String::concat);
       all.put(name + " proof", end + " " + selection.forViolation(finding));
       all.put(name + " cards", new TreeMap<>(Evidence.of(finding, run).numbers()).toString());
-      all.put(
-          name + " line", finding.line() + " at " + new EventLines(run).blamedEventIndex(finding));
+      all.put(name + " line", finding.line() + " at " + new EventLines(run).blamedEvent(finding));
     }
     // With a constant width, words of another length can't move anything.
     Diagram diagram = new Diagram(run, (text, font) -> 2 * font.size());

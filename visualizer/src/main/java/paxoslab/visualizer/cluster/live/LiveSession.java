@@ -170,10 +170,8 @@ public record LiveSession(
   private LiveSession truncateAndAdd(long now, Trace run, Choice added) {
     Map<String, Long> kept = new HashMap<>();
     script(now).steps().forEach(step -> kept.put(step.key(), step.at() + 1));
-    Map<Integer, Long> timesByEventId = new HashMap<>();
-    run.events().forEach(event -> timesByEventId.put(event.id(), event.t()));
     for (DroppableMessages.Loss message : DroppableMessages.list(run.events())) {
-      long age = now - timesByEventId.getOrDefault(message.event(), 0L);
+      long age = now - run.events().get(message.event()).t();
       boolean isSentByNow = age >= 0;
       for (String key : List.of(message.latencyKey(), message.duplicateKey())) {
         Long value = choices.get(key);

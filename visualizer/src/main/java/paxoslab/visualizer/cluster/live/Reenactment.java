@@ -234,22 +234,22 @@ public record Reenactment(
   private static Map<String, Long> messageChoices(Timeline run, long micros) {
     Map<String, Long> choices = new HashMap<>();
     for (DroppableMessages.Loss message : DroppableMessages.list(run.trace().events())) {
-      int sendIndex = run.indexOf(message.event());
-      Arrow arrow = run.arrows().leaving(sendIndex).findFirst().orElse(null);
-      if (arrow == null || run.time(sendIndex) > micros) {
+      int sendId = message.event();
+      Arrow arrow = run.arrows().leaving(sendId).findFirst().orElse(null);
+      if (arrow == null || run.time(sendId) > micros) {
         continue;
       }
       TraceEvent end = arrow.end() < 0 ? null : run.event(arrow.end());
       if (end instanceof TraceEvent.Drop drop && drop.why() == TraceEvent.Why.LOSS) {
-        choices.put(message.key(), drop.t() - run.time(sendIndex) + 1);
+        choices.put(message.key(), drop.t() - run.time(sendId) + 1);
       } else if (end == null) {
         // The message never arrives in the recording, so deliver it a second after the slide.
-        choices.put(message.latencyKey(), micros - run.time(sendIndex) + Arrow.DELAY);
-      } else if (end.t() > run.time(sendIndex)) {
-        choices.put(message.latencyKey(), end.t() - run.time(sendIndex));
+        choices.put(message.latencyKey(), micros - run.time(sendId) + Arrow.DELAY);
+      } else if (end.t() > run.time(sendId)) {
+        choices.put(message.latencyKey(), end.t() - run.time(sendId));
         // A second arrow from the same send is a duplicate, timed from the original's arrival.
         run.arrows()
-            .leaving(sendIndex)
+            .leaving(sendId)
             .skip(1)
             .filter(copy -> copy.end() >= 0)
             .forEach(

@@ -192,7 +192,7 @@ public final class BallotAxis {
 
   private static String startLabel(TraceEvent.Start call, boolean namesInstance, Timeline run) {
     // A bare number would look like a ballot, and a bare value beside a diamond like a decision.
-    int end = run.lastOfStep(run.indexOf(call.id()));
+    int end = run.lastOfStep(call.id());
     boolean hasLearned = Acceptors.of(run).at(end, call.seq(), call.peer()).chosen() != null;
     return (namesInstance ? "#" + call.seq() + " " : "")
         + (call.value() instanceof Value.Text && !hasLearned ? "" : "start ")

@@ -26,8 +26,8 @@ public sealed interface Content {
     // For a missed deadline, the event that the report names may be long before the end.
     boolean isPartOfProof =
         violation != null
-            && (run.indexOf(violation) == index
-                || run.indexOf(violation.at()) == index
+            && (run.eventOf(violation) == index
+                || violation.at() == index
                 || Evidence.of(violation, run).numbers().getOrDefault(index, 0) > 0);
     return isPartOfProof ? Run.PROOF : Run.WHOLE;
   }
@@ -101,7 +101,7 @@ public sealed interface Content {
         return new Lecture(events, cited, /* marks= */ null, /* numbered= */ true, asks);
       }
       return new Lecture(
-          events, cited, LectureStops.markedIndexes(note, run), note.labelsMarks(), asks);
+          events, cited, LectureStops.markedEvents(note, run), note.labelsMarks(), asks);
     }
 
     /** A copy without numbers and without a question mark. */

@@ -41,7 +41,7 @@ public final class ProofContents {
 
   private ProofContents(Finding violation, BitSet selected, Timeline run) {
     this.run = run;
-    this.events = selected.get(0, run.lastOfStep(run.indexOf(violation)) + 1);
+    this.events = selected.get(0, run.lastOfStep(run.eventOf(violation)) + 1);
     this.omittedLanes = EventSelection.of(run).idleServers(selected);
     Set<Integer> numbered = new HashSet<>();
     for (ProofPoint point : ProofPoint.listFor(violation, run)) {
@@ -53,7 +53,7 @@ public final class ProofContents {
     Set<Integer> retries = new HashSet<>();
     // A diagram of shards draws no messages.
     if (ShardHistory.of(run).isEmpty()) {
-      addArrows(run.indexOf(violation), numbered);
+      addArrows(run.eventOf(violation), numbered);
       gaps.addAll(Gap.inProof(events, run));
       for (Attempt attempt : new ProofRetries(run).undrawn(events)) {
         attempt.messages().forEach(request -> retries.add(request.start()));

@@ -43,7 +43,7 @@ public record TableMoment(int index, @Nullable String legendNote) {
           drawn.stream().anyMatch(i -> Acceptors.of(run).instance(i) == promises.instance());
       return isInstanceDrawn ? after(drawn.length() - 1, run, present) : current(present);
     }
-    if (violation == null || run.indexOf(violation.at()) != present || present == run.size() - 1) {
+    if (violation == null || violation.at() != present || present == run.size() - 1) {
       return current(present);
     }
     return table instanceof StateTable.DoneAndMin && violation.facts().waited() > 0
@@ -54,6 +54,6 @@ public record TableMoment(int index, @Nullable String legendNote) {
   private static TableMoment after(int index, Timeline run, int present) {
     return index == present
         ? current(present)
-        : new TableMoment(index, "table after event " + run.event(index).id());
+        : new TableMoment(index, "table after event " + index);
   }
 }

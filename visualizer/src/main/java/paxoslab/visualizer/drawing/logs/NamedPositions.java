@@ -39,13 +39,12 @@ public final class NamedPositions {
     if (violation != null) {
       List<Integer> proof = new ArrayList<>(Evidence.of(violation, run).numbers().keySet());
       violation.evidence().stream()
-          .map(run::indexOf)
-          .filter(event -> event >= 0 && run.event(event) instanceof TraceEvent.Result)
+          .filter(event -> run.has(event) && run.event(event) instanceof TraceEvent.Result)
           .forEach(proof::add);
       List<Integer> ofProof =
           new ArrayList<>(
               ofEvents(
-                  run, content instanceof Content.Reveal ? index : run.indexOf(violation), proof));
+                  run, content instanceof Content.Reveal ? index : run.eventOf(violation), proof));
       ofViolation(run, index, violation).ifPresent(position -> ofProof.add(0, position));
       positions.addAll(Math.min(positions.size(), MAX_BEFORE_PROOF), ofProof);
     }

@@ -136,15 +136,14 @@ final class AcceptorHistory {
   }
 
   private boolean isViolation(int index) {
-    int id = run.event(index).id();
-    return run.trace().findings().stream().anyMatch(finding -> finding.at() == id);
+    return run.trace().findings().stream().anyMatch(finding -> finding.at() == index);
   }
 
   private boolean isEvidence(int index) {
-    int id = run.event(index).id();
     return isViolation(index)
         || run.trace().findings().stream()
-            .anyMatch(finding -> finding.marks().contains(id) || finding.evidence().contains(id));
+            .anyMatch(
+                finding -> finding.marks().contains(index) || finding.evidence().contains(index));
   }
 
   /** A grant of a ballot that may precede an event; a null phase stands for both. */

@@ -114,7 +114,7 @@ final class Ballots {
   }
 
   private Vote vote(Handling handling, int index, boolean granted, Vote.Kind kind) {
-    int arrival = run.indexOf(handling.deliver);
+    int arrival = handling.deliver;
     return new Vote(
         index,
         arrival,
@@ -150,7 +150,7 @@ final class Ballots {
             new Vote(
                 run.size(),
                 /* arrival= */ -1,
-                run.indexOf(sendId),
+                sendId,
                 round.proposer,
                 round.proposer,
                 round.instance.seq,
@@ -175,7 +175,7 @@ final class Ballots {
 
   /** The engine counts an unseen vote at an event of its proposer. */
   private void inferOwnVote(MajorityTracker.Reached majority) {
-    int index = run.indexOf(majority.event());
+    int index = majority.event();
     if (majority.members().contains(run.lane(index))) {
       Phase phase = majority.value() == null ? Phase.PREPARE : Phase.ACCEPT;
       history(majority.instance(), run.lane(index)).infer(majority.ballot(), phase, index);

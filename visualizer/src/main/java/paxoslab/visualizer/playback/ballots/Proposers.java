@@ -63,9 +63,8 @@ public final class Proposers {
   Proposers(Timeline run) {
     this.run = run;
     for (Finding finding : run.trace().findings()) {
-      int index = run.indexOf(finding.at());
-      if (index >= 0 && finding.rule().equals(Rules.VALUE_ADOPTED.id())) {
-        wrongValues.add(ballotAt(index));
+      if (run.has(finding.at()) && finding.rule().equals(Rules.VALUE_ADOPTED.id())) {
+        wrongValues.add(ballotAt(finding.at()));
       }
     }
   }

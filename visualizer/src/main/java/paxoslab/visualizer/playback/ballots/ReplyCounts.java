@@ -31,7 +31,7 @@ public final class ReplyCounts {
    */
   public static List<Arrow> positiveReplies(TraceEvent.Send request, int last, Timeline timeline) {
     Map<Integer, Arrow> byServer = new LinkedHashMap<>();
-    int send = timeline.indexOf(request.id());
+    int send = request.id();
     if (Messages.ballot(request.msg()) >= 0) {
       Proposers.of(timeline).received(send, last).forEach(vote -> byServer.put(vote.from(), vote));
       return List.copyOf(byServer.values());

@@ -67,7 +67,7 @@ public final class Votes {
     this.unknownByInstance = unknown.stream().collect(Collectors.groupingBy(Vote::instance));
     for (MajorityTracker.Reached majority : majorities) {
       if (majority.value() != null) {
-        int index = run.indexOf(majority.event());
+        int index = majority.event();
         choicesByEvent.put(index, majority);
         choices
             .computeIfAbsent(majority.instance(), any -> new TreeMap<>())

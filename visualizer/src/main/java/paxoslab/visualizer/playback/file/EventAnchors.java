@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import paxoslab.trace.RunIndex;
+import paxoslab.trace.StoredIds;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
@@ -28,7 +29,7 @@ final class EventAnchors {
   /**
    * The saved description of an event.
    *
-   * @param event its id in the recording that the note was written on
+   * @param event its id in the trace file that the note was written on
    * @param micros its virtual time
    * @param checksum covers its kind, its nodes, its values and the messages that it is about
    * @param position its place among the events with that checksum, from 0
@@ -58,18 +59,24 @@ final class EventAnchors {
 
   private final List<TraceEvent> events;
   private final RunIndex index;
+  private final StoredIds storedIds;
 
   /** Filled on demand, because only a changed run needs the checksums of all its events. */
   private final Map<Long, List<TraceEvent>> byChecksum = new HashMap<>();
 
-  EventAnchors(Trace run) {
+  EventAnchors(Trace run, StoredIds storedIds) {
+    this.storedIds = storedIds;
     events = run.events();
     index = new RunIndex(events);
   }
 
-  /** The anchor of an event; empty if the run has none with this id. */
-  Optional<Anchor> anchorOf(int id) {
-    return index.event(id).map(this::anchor);
+  /** The anchor of an event; empty if the run has none with this id in its file. */
+  Optional<Anchor> anchorOf(int storedId) {
+    return storedEvent(storedId).map(this::anchor);
+  }
+
+  private Optional<TraceEvent> storedEvent(int storedId) {
+    return index.event(storedIds.id(storedId).orElse(TraceEvent.NONE));
   }
 
   private Anchor anchor(TraceEvent event) {
@@ -80,7 +87,11 @@ final class EventAnchors {
             .filter(other -> checksum(other) == checksum)
             .toList();
     return new Anchor(
-        event.id(), event.t(), checksum, sameChecksum.indexOf(event), sameChecksum.size());
+        storedIds.storedId(event.id()),
+        event.t(),
+        checksum,
+        sameChecksum.indexOf(event),
+        sameChecksum.size());
   }
 
   /**
@@ -88,8 +99,7 @@ final class EventAnchors {
    * events has changed, so that its position among them no longer identifies it.
    */
   Optional<Anchor> find(Anchor saved) {
-    if (index
-        .event(saved.event)
+    if (storedEvent(saved.event)
         .filter(event -> event.t() == saved.micros && checksum(event) == saved.checksum)
         .isPresent()) {
       return Optional.of(saved);

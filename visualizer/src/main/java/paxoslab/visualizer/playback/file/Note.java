@@ -5,7 +5,9 @@ import com.google.gson.annotations.SerializedName;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile.Fields;
@@ -144,6 +146,14 @@ public record Note(
   /** A copy that refers to other event ids. */
   public Note withEventIds(List<Integer> newMarks, @Nullable Integer newWhatIf) {
     return new Note(text, ask, choices, right, why, answer, newMarks, view, newWhatIf, terms, link);
+  }
+
+  /** A copy with each event id replaced. An id without a replacement is removed. */
+  Note renumbered(IntFunction<OptionalInt> newId) {
+    OptionalInt newWhatIf = whatIf == null ? OptionalInt.empty() : newId.apply(whatIf);
+    return withEventIds(
+        marks.stream().flatMapToInt(mark -> newId.apply(mark).stream()).boxed().toList(),
+        newWhatIf.isPresent() ? newWhatIf.getAsInt() : null);
   }
 
   /** True if the note has no question and uses its choices as labels for its marks. */

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -19,8 +20,8 @@ import paxoslab.config.JsonFile;
 import paxoslab.config.JsonFile.Fields;
 import paxoslab.os.HeldFiles;
 import paxoslab.report.ResultsFile;
+import paxoslab.trace.StoredIds;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent;
 import paxoslab.util.TextDecoder;
 import paxoslab.util.files.WholeFile;
 import paxoslab.visualizer.playback.file.EventAnchors.Anchor;
@@ -37,6 +38,10 @@ import paxoslab.visualizer.playback.file.EventAnchors.Anchor;
  * read, each id is replaced by that of the matching event. An id without a match is
  * <i>uncertain</i>: it stays unchanged, and {@link #warnings} warns about it until the lecturer
  * saves that note again.
+ *
+ * <p>If the trace file's ids have gaps, its events are renumbered when it is read. The notes file
+ * and the fields of this class keep the ids of the trace file, and the public methods translate
+ * them.
  */
 public final class Notes {
   private static final String FORMAT = "paxoslab-notes";
@@ -64,6 +69,8 @@ public final class Notes {
   /** Computes the anchors of the current run; null if the notes were read without their run. */
   private @Nullable EventAnchors runAnchors;
 
+  private StoredIds storedIds = new StoredIds();
+
   /** True if {@link #file} ships with Paxos Lab. */
   private boolean isShipped;
 
@@ -76,9 +83,23 @@ public final class Notes {
   }
 
   /** Reads the notes on a run, and updates their event ids if the run was recorded again. */
+  public static Notes of(Path trace, TraceFile file) throws IOException {
+    return of(trace, file.trace(), file.storedIds());
+  }
+
+  /** The same for a run whose file has no gaps, such as one that was just written. */
   public static Notes of(Path trace, Trace run) throws IOException {
+    return of(trace, run, new StoredIds());
+  }
+
+  /** The same for a run whose events have these ids in its file. */
+  public static Notes of(Path trace, Trace run, StoredIds storedIds) throws IOException {
     Notes notes = of(trace);
-    notes.relocateTo(new EventAnchors(run));
+    notes.storedIds = storedIds;
+    if (notes.shipped != null) {
+      notes.shipped.storedIds = storedIds;
+    }
+    notes.relocateTo(new EventAnchors(run, storedIds));
     return notes;
   }
 
@@ -115,10 +136,7 @@ public final class Notes {
     uncertainIds.addAll(shipped == null ? anchors.keySet() : lineByEventId.keySet());
     uncertainIds.removeAll(matchByOldId.keySet());
     anchors.putAll(matchByOldId);
-    notes.replaceAll((id, note) ->
-        note.withEventIds(
-            note.marks().stream().map(newId).toList(),
-            Optional.ofNullable(note.whatIf()).map(newId).orElse(null)));
+    notes.replaceAll((id, note) -> note.renumbered(event -> OptionalInt.of(newId.apply(event))));
     renumber(notes, newId);
     renumber(anchors, newId);
     renumber(lineByEventId, newId);
@@ -191,8 +209,8 @@ public final class Notes {
   public List<String> warnings(Trace run) {
     List<String> warnings = new ArrayList<>(shipped == null ? List.of() : shipped.warnings(run));
     Set<Integer> missingIds = new TreeSet<>(lineByEventId.keySet());
-    run.events().forEach(event -> missingIds.remove(event.id()));
-    int lastId = run.events().stream().mapToInt(TraceEvent::id).max().orElse(TraceEvent.NONE);
+    run.events().forEach(event -> missingIds.remove(storedIds.storedId(event.id())));
+    int lastId = storedIds.storedId(run.events().size() - 1);
     missingIds.forEach(id -> warnings.add(missingEventWarning(id, lastId)));
 
     List<String> uncertainNotes = new ArrayList<>();
@@ -210,8 +228,8 @@ public final class Notes {
 
   private String missingEventWarning(int id, int lastId) {
     String verb = notes.containsKey(id) ? "has a note on" : "marks";
-    return "%s:%d: %s event %d, but the run ends with %d"
-        .formatted(file, lineByEventId.get(id), verb, id, lastId);
+    String reason = id > lastId ? "the run ends with " + lastId : "the trace lacks it";
+    return "%s:%d: %s event %d, but %s".formatted(file, lineByEventId.get(id), verb, id, reason);
   }
 
   private String changedRunWarning(List<String> uncertainNotes) {
@@ -245,13 +263,17 @@ public final class Notes {
   /** The shipped notes merged with the lecturer's own, by event id. */
   public TreeMap<Integer, Note> all() {
     TreeMap<Integer, Note> all = shipped == null ? new TreeMap<>() : shipped.all();
-    notes.forEach((event, own) -> all.merge(event, own, Note::mergedWith));
+    notes.forEach((storedId, own) ->
+        storedIds
+            .id(storedId)
+            .ifPresent(event -> all.merge(event, own.renumbered(storedIds::id), Note::mergedWith)));
     return all;
   }
 
   /** The lecturer's own note on an event, which {@link #put} replaces; null if there is none. */
   public @Nullable Note ownNote(int event) {
-    return notes.get(event);
+    Note own = notes.get(storedIds.storedId(event));
+    return own == null ? null : own.renumbered(storedIds::id);
   }
 
   /**
@@ -260,6 +282,12 @@ public final class Notes {
    * @param note null to remove the note
    */
   public void put(int event, @Nullable Note note) throws IOException {
+    putStored(
+        storedIds.storedId(event),
+        note == null ? null : note.renumbered(id -> OptionalInt.of(storedIds.storedId(id))));
+  }
+
+  private void putStored(int event, @Nullable Note note) throws IOException {
     notes.compute(event, (any, before) -> note);
     if (notes.isEmpty()) {
       HeldFiles.delete(file);

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiPredicate;
 import java.util.function.LongConsumer;
 import paxoslab.trace.Header;
+import paxoslab.trace.StoredIds;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceCollector;
 import paxoslab.trace.TraceEvent;
@@ -21,8 +22,9 @@ import paxoslab.trace.TraceSink;
  *
  * @param problems what is wrong with the file, one line each naming file, line and reason; empty if
  *     it is whole
+ * @param storedIds the ids that the events have in the file, and in the notes beside it
  */
-public record TraceFile(Trace trace, List<String> problems) {
+public record TraceFile(Trace trace, List<String> problems, StoredIds storedIds) {
   /** A listener is told of every so many events. */
   private static final int STEP = 8_192;
 
@@ -64,7 +66,7 @@ public record TraceFile(Trace trace, List<String> problems) {
       }
       problems = List.of(e.getMessage() + "; shown is what comes before");
     }
-    return new TraceFile(collector.trace(), problems);
+    return new TraceFile(collector.trace(), problems, collector.storedIds());
   }
 
   /**

@@ -6,7 +6,8 @@
  * rules}, {@code trace}, {@code util.files}, {@code wire}.
  *
  * <pre>{@code
- * Timeline run = new Timeline(TraceFile.open(path).trace(), Notes.of(path));
+ * TraceFile file = TraceFile.open(path);
+ * Timeline run = new Timeline(file.trace(), Notes.of(path, file));
  * }</pre>
  */
 package paxoslab.visualizer.playback.file;

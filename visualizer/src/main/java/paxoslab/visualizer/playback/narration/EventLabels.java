@@ -32,16 +32,15 @@ public final class EventLabels {
     } else if (event instanceof TraceEvent.Done done) {
       return "done " + done.seq();
     }
-    int index = timeline.indexOf(event.id());
     // A buggy server's request needn't match its state, so infer no action from it.
     boolean isRequestOfFailedRun =
         event instanceof TraceEvent.Send
             && timeline.trace().failure().isPresent()
             && LectureStops.of(timeline).notes().isEmpty();
     String label =
-        labelFromViolation(index, timeline)
+        labelFromViolation(event.id(), timeline)
             .orElseGet(
-                () -> isRequestOfFailedRun ? "" : ServerTable.of(timeline).actionLabel(index));
+                () -> isRequestOfFailedRun ? "" : ServerTable.of(timeline).actionLabel(event.id()));
     if (event instanceof TraceEvent.Reply reply && timeline.trace().failure().isPresent()) {
       return label.isEmpty() && !Replies.isOk(reply.msg()) ? "rejects" : label;
     } else if (event instanceof TraceEvent.Disk disk) {
@@ -50,7 +49,7 @@ public final class EventLabels {
       return ReconstructedDisks.of(timeline).isUndone(event) ? "not on disk yet" : writeLabel;
     }
     if (event instanceof TraceEvent.Kill) {
-      LogHistory.Update update = ServerTable.of(timeline).log().updateAt(index, event.peer());
+      LogHistory.Update update = ServerTable.of(timeline).log().updateAt(event.id(), event.peer());
       return update.action() == LogHistory.Action.LOSES ? "crashes, " + update.label() : "";
     }
     return label;
@@ -66,8 +65,8 @@ public final class EventLabels {
     }
     return Findings.mainViolation(run.trace()).stream()
         .flatMap(finding -> finding.steps().stream())
-        .filter(step -> !step.label().isEmpty() && run.indexOf(step.event()) >= 0)
-        .filter(step -> run.column(run.indexOf(step.event())) == run.column(index))
+        .filter(step -> !step.label().isEmpty() && run.has(step.event()))
+        .filter(step -> run.column(step.event()) == run.column(index))
         .map(Finding.Step::label)
         .reduce((earlier, later) -> later);
   }

@@ -43,7 +43,7 @@ import paxoslab.wire.Value;
  *     the value
  * @param unreachedSentence the sentence for a run that doesn't reach the milestone, such as {@code
  *     nothing is chosen}
- * @param index the timeline index of the event at which the milestone is reached
+ * @param index the event id of the event at which the milestone is reached
  */
 public record Milestone(
     Key key,
@@ -273,7 +273,7 @@ public record Milestone(
   private static List<Milestone> findDecisions(Timeline run, int defaultInstance) {
     List<Milestone> all = new ArrayList<>();
     for (MajorityTracker.Reached majority : Votes.of(run).choices().values()) {
-      int i = run.indexOf(majority.event());
+      int i = majority.event();
       String voters = Votes.of(run).choosers(i).orElseThrow();
       String ballot = run.hasBallots() ? " at ballot " + majority.ballot() : "";
       String explanation = ": " + voters + " accepted it" + ballot;

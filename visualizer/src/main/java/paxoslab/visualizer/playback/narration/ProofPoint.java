@@ -38,13 +38,13 @@ public record ProofPoint(int number, int index, String caption) {
       points.add(new ProofPoint(number, step.getValue(), text));
     }
     if (captions.containsKey(0)) {
-      points.add(new ProofPoint(0, timeline.indexOf(finding), captions.get(0)));
+      points.add(new ProofPoint(0, timeline.eventOf(finding), captions.get(0)));
     }
     // Without this, a student takes the end of the diagram for the end of the run.
     if (timeline.cached(TruncatedTrace.class, () -> TruncatedTrace.isTruncated(timeline.trace()))) {
       String format = "The trace is full after %,d events, so the diagram ends there";
       String text = String.format(Locale.ROOT, format, timeline.size());
-      points.add(new ProofPoint(0, timeline.indexOf(finding), text));
+      points.add(new ProofPoint(0, timeline.eventOf(finding), text));
     }
     return points;
   }
@@ -54,7 +54,7 @@ public record ProofPoint(int number, int index, String caption) {
    * source line ran, or else the last one. Null if there are no steps.
    */
   public static @Nullable ProofPoint cause(List<ProofPoint> points, Finding finding, Timeline run) {
-    int lineEvent = new EventLines(run).blamedEventIndex(finding);
+    int lineEvent = new EventLines(run).blamedEvent(finding);
     return points.stream()
         .filter(point ->
             lineEvent >= 0

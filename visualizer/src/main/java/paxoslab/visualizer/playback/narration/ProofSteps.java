@@ -26,9 +26,8 @@ import paxoslab.visualizer.playback.state.TimelineOperation;
  * Finding#marks}) are those among them that a reader must see. A <i>proof step</i> is a list of
  * event indexes that share a diagram column, because they are one node's reaction to one stimulus.
  *
- * <p>A {@link Finding} refers to events by id, which {@code timeline.indexOf} converts to an index.
- * It was detected at the event {@code at}, and blames the node {@code peer} and the source line
- * {@code where}.
+ * <p>A {@link Finding} was detected at the event {@code at}, and blames the node {@code peer} and
+ * the source line {@code where}.
  */
 record ProofSteps(Finding finding, Timeline timeline) {
   /**
@@ -42,15 +41,15 @@ record ProofSteps(Finding finding, Timeline timeline) {
 
   private static final int MAX_VALUE_LENGTH = 24;
 
-  /** The key of a caption that belongs to no event. It is also the index of a missing event. */
+  /** The key of a caption that belongs to no event. */
   private static final int NO_EVENT = -1;
 
   /** The indexes of the events to show, grouped by diagram column. Each group is one proof step. */
   List<List<Integer>> all() {
     TreeSet<Integer> events = new TreeSet<>();
-    shownEventIds().stream().map(timeline::indexOf).filter(i -> i >= 0).forEach(events::add);
+    shownEventIds().stream().filter(timeline::has).forEach(events::add);
     LectureStops.noteExplaining(finding, timeline)
-        .ifPresent(note -> events.addAll(LectureStops.markedIndexes(note, timeline)));
+        .ifPresent(note -> events.addAll(LectureStops.markedEvents(note, timeline)));
     return List.copyOf(
         events.stream()
             .collect(Collectors.groupingBy(timeline::column, TreeMap::new, Collectors.toList()))
@@ -62,11 +61,15 @@ record ProofSteps(Finding finding, Timeline timeline) {
     FindingText text = new FindingText(finding, timeline);
     TreeMap<Integer, String> captions = new TreeMap<>();
     for (Finding.Step step : finding.steps()) {
-      captions.merge(
-          timeline.indexOf(step.event()), text.forDiagram(step.text()), "%s. %s"::formatted);
+      captions.merge(captionKey(step.event()), text.forDiagram(step.text()), "%s. %s"::formatted);
     }
     text.captions().forEach(captions::putIfAbsent);
     return captions.isEmpty() ? defaultCaptions(text.reason()) : captions;
+  }
+
+  /** The caption of an event that a shortened trace lacks belongs to no event. */
+  private int captionKey(int eventId) {
+    return timeline.has(eventId) ? eventId : NO_EVENT;
   }
 
   /**
@@ -80,8 +83,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
     boolean testExpectedEvent = isTestAssertion || finding.isStall();
     boolean eventIsMissing =
         isLivenessViolation(finding) || (testExpectedEvent && finding.evidence().isEmpty());
-    int detectedAt = eventIsMissing || isAtOtherNode() ? NO_EVENT : timeline.indexOf(finding.at());
-    int excludedEvent = isAtOtherNode() ? timeline.indexOf(finding.at()) : detectedAt;
+    int detectedAt = eventIsMissing || isAtOtherNode() ? NO_EVENT : captionKey(finding.at());
+    int excludedEvent = isAtOtherNode() ? finding.at() : detectedAt;
 
     List<Integer> candidates = new ArrayList<>();
     for (List<Integer> step : all()) {
@@ -143,10 +146,9 @@ record ProofSteps(Finding finding, Timeline timeline) {
 
   /** True if a node's violation is attached to the latest event of a different node. */
   private boolean isAtOtherNode() {
-    int at = timeline.indexOf(finding.at());
-    return at >= 0
+    return timeline.has(finding.at())
         && finding.peer() >= 0
-        && timeline.lane(at) != finding.peer()
+        && timeline.lane(finding.at()) != finding.peer()
         && (!finding.evidence().contains(finding.at()) || finding.evidence().size() == 1);
   }
 
@@ -158,7 +160,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
     int last = step.getLast();
     boolean answered =
         finding.evidence().stream()
-            .map(timeline::indexOf)
+            .filter(timeline::has)
             .anyMatch(i -> i > last && timeline.matter().requestIndex(i) == last);
     return finding.marks().isEmpty() && !answered;
   }
@@ -176,7 +178,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
   /** True if a step contains a key event, unless the step begins with the arrival of a reply. */
   private boolean hasKeyEvent(List<Integer> step) {
     return !(timeline.event(step.get(0)) instanceof TraceEvent.DeliverReply)
-        && step.stream().anyMatch(i -> finding.marks().contains(timeline.event(i).id()));
+        && step.stream().anyMatch(finding.marks()::contains);
   }
 
   /**

@@ -127,7 +127,7 @@ public record Slide(
     if (note == null) {
       return withoutNote;
     }
-    List<Integer> marks = LectureStops.markedIndexes(note, run);
+    List<Integer> marks = LectureStops.markedEvents(note, run);
     List<ProofPoint> choices = new ArrayList<>();
     for (String choice : note.choices()) {
       int marked = choices.size() < marks.size() ? marks.get(choices.size()) : index;
@@ -135,7 +135,7 @@ public record Slide(
     }
     if (note.ask().isEmpty()) {
       boolean violatesHere =
-          withoutNote.violation != null && run.indexOf(withoutNote.violation) == index;
+          withoutNote.violation != null && run.eventOf(withoutNote.violation) == index;
       boolean showsProof = violatesHere && !note.labelsMarks() && marks.isEmpty();
       return new Slide(
           note.text(),

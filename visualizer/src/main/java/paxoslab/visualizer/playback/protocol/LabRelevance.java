@@ -83,14 +83,14 @@ record LabRelevance(Timeline timeline) implements Relevance {
 
   /** The lost messages to or from the server that violated an invariant, since the proof began. */
   private List<Arrow> lostDuringProof(Finding finding) {
-    int first = finding.marks().stream().mapToInt(timeline::indexOf).min().orElse(-1);
+    int first = finding.marks().stream().min(Integer::compare).orElse(-1);
     if (finding.law() == null || first < 0) {
       return List.of();
     }
     List<Arrow> lost =
         timeline.arrows().stream()
             .filter(arrow -> arrow.isLost() && !arrow.copy() && !arrow.isOfClient(timeline))
-            .filter(arrow -> arrow.start() > first && arrow.end() < timeline.indexOf(finding))
+            .filter(arrow -> arrow.start() > first && arrow.end() < timeline.eventOf(finding))
             .filter(arrow -> arrow.from() == finding.peer() || arrow.to() == finding.peer())
             .toList();
     return lost.size() <= MAX_LOST_MESSAGES ? lost : List.of();

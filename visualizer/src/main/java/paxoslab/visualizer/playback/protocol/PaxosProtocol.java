@@ -66,7 +66,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
 
   /** A repeated start is no proposal. */
   private boolean isProposal(TraceEvent event) {
-    return isStart(event) && Proposers.of(run).ownValues(run.indexOf(event.id())).isEmpty();
+    return isStart(event) && Proposers.of(run).ownValues(event.id()).isEmpty();
   }
 
   @Override
@@ -159,7 +159,7 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
 
   /** The value of a peer's last accept request since a call of start, or else that of the call. */
   private @Nullable Object lastProposed(int index, int lane, TraceEvent.Start start) {
-    for (int i = index; run.event(i).id() > start.id(); i--) {
+    for (int i = index; i > start.id(); i--) {
       if (run.lane(i) == lane
           && run.carries(i) instanceof AcceptArgs accept
           && accept.seq() == start.seq()) {

@@ -41,7 +41,7 @@ record PeersRelevance(Timeline timeline) implements Relevance {
         drawn =
             (!arrow.loopback() || arrow.rejected())
                 && Replies.isAcceptorReply(reply.msg())
-                && shown.get(Math.max(0, timeline.indexOf(reply.cause())));
+                && shown.get(Math.max(0, reply.cause()));
       } else {
         drawn =
             sendingColumns.get(timeline.column(arrow.start()))

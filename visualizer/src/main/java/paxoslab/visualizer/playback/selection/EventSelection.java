@@ -132,7 +132,7 @@ public final class EventSelection {
     boolean amongServers =
         Operations.of(timeline).at(proof).isEmpty() && !ServerTable.of(timeline).log().isEmpty();
     BitSet full = amongServers ? withoutClients(focusedOn(proof), proof) : focusedOn(proof);
-    full.or(repliesAndLosses(evidence, timeline.indexOf(finding)));
+    full.or(repliesAndLosses(evidence, timeline.eventOf(finding)));
     return Stream.of(full, minimalFor(proof))
         .map(events -> withCrashes(LastMessages.addIfNeeded(events, finding, timeline)))
         .toList();

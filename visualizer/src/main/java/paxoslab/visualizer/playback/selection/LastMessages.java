@@ -31,7 +31,7 @@ final class LastMessages {
    * named nodes. If the violation names no running node, the messages of all nodes count.
    */
   static BitSet addIfNeeded(BitSet events, Finding finding, Timeline run) {
-    int end = run.indexOf(finding);
+    int end = run.eventOf(finding);
     Relevance relevance = Protocol.of(run).relevance();
     List<Integer> namedNodes =
         finding.peer() >= 0

@@ -18,7 +18,7 @@ import paxoslab.visualizer.playback.state.TimelineOperation;
 /**
  * Selects the client operations that a diagram needs in order to explain some <i>focus events</i>.
  * For example, a stale read needs the write whose value it returned, and the write that replaced
- * that value. Events are given by timeline index.
+ * that value. Events are given by id.
  */
 record OperationEvents(Timeline timeline, Relevance relevance) {
   /** The operations in the proof of a wrong result are all drawn if there are at most this many. */
@@ -59,10 +59,9 @@ record OperationEvents(Timeline timeline, Relevance relevance) {
     for (Finding finding : timeline.trace().findings()) {
       boolean concernsResults =
           finding.kind() == Finding.Kind.REPEATED || finding.kind() == Finding.Kind.WRONG_ANSWER;
-      List<TimelineOperation> inProof =
-          Operations.of(timeline).at(finding.evidence().stream().map(timeline::indexOf).toList());
+      List<TimelineOperation> inProof = Operations.of(timeline).at(finding.evidence());
       if (concernsResults
-          && focusEvents.contains(timeline.indexOf(finding))
+          && focusEvents.contains(timeline.eventOf(finding))
           && inProof.size() <= MAX_PROOF_OPERATIONS) {
         related.addAll(inProof);
       }

@@ -51,7 +51,7 @@ final class ProofEvents {
       return Optional.empty();
     }
     int first = run.firstOfStep(steps.first());
-    int last = run.lastOfStep(Math.max(steps.last(), run.indexOf(finding)));
+    int last = run.lastOfStep(Math.max(steps.last(), run.eventOf(finding)));
     // The map gives each evidence event the number of its captioned step, or 0 if it has no
     // caption.
     var captioned = proof.numbers().entrySet().stream().filter(event -> event.getValue() > 0);

@@ -64,7 +64,7 @@ record ReplicationEvents(Timeline timeline) {
     Set<String> namedEntries = new HashSet<>();
     int last = 0;
     for (Finding finding : timeline.trace().findings()) {
-      int at = timeline.indexOf(finding);
+      int at = timeline.eventOf(finding);
       boolean isTestExpectation = finding.rule().equals(Rules.LESSON.id());
       List<String> entries = isTestExpectation ? arguments(at) : finding.facts().values();
       if (focusEvents.contains(at) && !entries.isEmpty()) {

@@ -29,9 +29,9 @@ import paxoslab.visualizer.playback.state.ForgettingTracker;
  * result that fits.
  *
  * <p>The choice doesn't depend on the screen size, because a replay of the failure reveals exactly
- * these events, one key press at a time. Events are given by timeline index, and nodes by lane
- * (their number). A <i>column</i> of the diagram holds one step: a stimulus and the node's
- * immediate reaction to it.
+ * these events, one key press at a time. Events are given by id, and nodes by lane (their number).
+ * A <i>column</i> of the diagram holds one step: a stimulus and the node's immediate reaction to
+ * it.
  */
 final class ViolationDiagramEvents {
   /** With more columns than this, they become too narrow for their labels on a slide. */
@@ -56,7 +56,7 @@ final class ViolationDiagramEvents {
     this.run = run;
     this.violation = violation;
     this.evidence = Evidence.of(violation, run).numbers().keySet();
-    this.end = run.lastOfStep(evidence.stream().reduce(run.indexOf(violation), Math::max));
+    this.end = run.lastOfStep(evidence.stream().reduce(run.eventOf(violation), Math::max));
   }
 
   /** Completes the candidates in order, and returns the first that fits, or else the last. */
@@ -106,8 +106,8 @@ final class ViolationDiagramEvents {
     if (!Protocol.of(run).drawsVoteBoxes()) {
       removeOwnVotes(events);
     }
-    if (!MissedDeadline.endsAt(run.indexOf(violation), run)) {
-      events.or(EventSelection.of(run).forSelectedEvent(run.indexOf(violation)));
+    if (!MissedDeadline.endsAt(run.eventOf(violation), run)) {
+      events.or(EventSelection.of(run).forSelectedEvent(run.eventOf(violation)));
     }
     addNetworkFaults(events);
     addEarlierCrashes(events, candidate.nextSetBit(0));
@@ -195,7 +195,7 @@ final class ViolationDiagramEvents {
                 index,
                 run.lane(index),
                 event -> event instanceof TraceEvent.Start call && call.seq() == prepare.seq())
-            .ifPresent(start -> addFirstPrepares(run.indexOf(start.id()), events));
+            .ifPresent(start -> addFirstPrepares(start.id(), events));
       }
     }
   }
@@ -217,8 +217,7 @@ final class ViolationDiagramEvents {
   private void addAwaitedCalls(BitSet events) {
     List<Integer> cited =
         violation.evidence().stream()
-            .map(run::indexOf)
-            .filter(index -> index >= 0 && index <= end)
+            .filter(index -> run.has(index) && index <= end)
             .sorted()
             .toList();
     for (int index : cited.subList(Math.max(0, cited.size() - MAX_STALL_EVENTS), cited.size())) {
@@ -265,7 +264,7 @@ final class ViolationDiagramEvents {
   /** A store's cards may name a call of done() that has no number. */
   private void addCitedDone(BitSet events) {
     run.where(event -> event instanceof TraceEvent.Done).stream()
-        .filter(index -> run.hasClients() && violation.evidence().contains(run.event(index).id()))
+        .filter(index -> run.hasClients() && violation.evidence().contains(index))
         .forEach(events::set);
   }
 
@@ -273,7 +272,7 @@ final class ViolationDiagramEvents {
   private void addLastDone(BitSet events) {
     ForgettingTracker.of(run).lastDoneCalls(end).forEach(events::set);
     run.last(end, violation.peer(), ForgettingTracker::isMinAboveZero)
-        .ifPresent(rise -> events.set(run.indexOf(rise.id())));
+        .ifPresent(rise -> events.set(rise.id()));
   }
 
   /**
@@ -292,7 +291,7 @@ final class ViolationDiagramEvents {
       }
       BitSet roundTrip = new BitSet();
       request.addTo(roundTrip);
-      run.arrows().leaving(run.indexOf(reply.id())).forEach(arrow -> arrow.addTo(roundTrip));
+      run.arrows().leaving(reply.id()).forEach(arrow -> arrow.addTo(roundTrip));
       if (evidence.stream().noneMatch(roundTrip::get)) {
         events.andNot(roundTrip);
       }
@@ -308,7 +307,7 @@ final class ViolationDiagramEvents {
     lanes.remove(TraceEvent.NONE);
     for (int lane : lanes) {
       run.last(last, lane, ViolationDiagramEvents::isNodeFault)
-          .map(fault -> run.indexOf(fault.id()))
+          .map(TraceEvent::id)
           .filter(index -> index > first)
           .ifPresent(events::set);
     }

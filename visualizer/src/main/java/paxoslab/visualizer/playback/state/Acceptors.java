@@ -171,8 +171,7 @@ public final class Acceptors {
   public static int stalledInstance(Timeline run) {
     return run.trace().failure().filter(Finding::isStall).stream()
         .flatMap(stall -> stall.evidence().stream().sorted())
-        .map(run::indexOf)
-        .filter(index -> index >= 0)
+        .filter(run::has)
         .map(of(run)::instance)
         .filter(instance -> instance >= 0)
         .reduce((earlier, later) -> later)

@@ -52,9 +52,10 @@ public record FindingText(Finding finding, Timeline timeline) {
         () -> {
           TreeMap<Integer, String> captions = new TreeMap<>();
           for (Finding.Step caption : finding.summary().captions()) {
-            captions.put(timeline.indexOf(caption.event()), forDiagram(caption.text()));
+            if (timeline.has(caption.event())) {
+              captions.put(caption.event(), forDiagram(caption.text()));
+            }
           }
-          captions.remove(-1);
           return captions;
         });
   }
@@ -63,7 +64,7 @@ public record FindingText(Finding finding, Timeline timeline) {
   public static TreeMap<Integer, String> captionsUpTo(Timeline timeline, int present) {
     TreeMap<Integer, String> captions = new TreeMap<>();
     for (Finding finding : timeline.trace().findings()) {
-      if (timeline.indexOf(finding) <= present) {
+      if (timeline.eventOf(finding) <= present) {
         captions.putAll(new FindingText(finding, timeline).captions());
       }
     }

@@ -109,7 +109,7 @@ public final class ForgettingTracker {
   public IntStream lastDoneCalls(int index) {
     return timeline.peerLanes().stream()
         .flatMap(lane -> timeline.last(index, lane, ForgettingTracker::isCallOfDone).stream())
-        .mapToInt(call -> timeline.indexOf(call.id()));
+        .mapToInt(TraceEvent::id);
   }
 
   /**
@@ -127,8 +127,7 @@ public final class ForgettingTracker {
     return FORGETTING_RULES.contains(violation.rule())
         || (violation.rule().equals(HostRules.TASK_LEAK.id())
             && violation.evidence().stream()
-                .map(timeline::indexOf)
-                .anyMatch(index -> index >= 0 && isCallOfDone(timeline.event(index))));
+                .anyMatch(index -> timeline.has(index) && isCallOfDone(timeline.event(index))));
   }
 
   private static boolean isCallOfDone(TraceEvent event) {

@@ -140,7 +140,7 @@ public record ObjectHistory(String name, List<Version> values) {
       return Optional.empty();
     }
     return Operations.of(timeline)
-        .at(timeline.indexOf(finding.at()))
+        .at(finding.at())
         .filter(wrong -> !wrong.isPending())
         .flatMap(wrong ->
             ViolationObjects.blamedOperation(finding, timeline)
@@ -157,7 +157,7 @@ public record ObjectHistory(String name, List<Version> values) {
   private static boolean agreesWithReplay(Finding finding, Timeline timeline) {
     List<String> expected = finding.facts().expected();
     return Operations.of(timeline).all().stream()
-        .filter(operation -> !expected.isEmpty() && operation.result() == timeline.indexOf(finding))
+        .filter(operation -> !expected.isEmpty() && operation.result() == timeline.eventOf(finding))
         .map(new SerialReplay(timeline)::expectedResult)
         .allMatch(replayed -> replayed.isEmpty() || expected.contains(replayed));
   }

@@ -36,7 +36,7 @@ import paxoslab.wire.Value;
  * chosen value.
  *
  * <p>Only requests with a client id and an operation number ({@link RequestedOperation.Id}) count.
- * {@link ProposalMatcher} links proposed values to operations. Events are given by timeline index.
+ * {@link ProposalMatcher} links proposed values to operations. Events are given by id.
  */
 public final class Operations {
   /** Minimum number of requests for one operation at which the count is shown. */
@@ -112,15 +112,15 @@ public final class Operations {
             objects,
             /* written= */ stringValue(call.value()),
             /* read= */ result == null ? "" : stringValue(result.value()),
-            timeline.indexOf(call.id()),
-            result == null ? -1 : timeline.indexOf(result.id()),
+            call.id(),
+            result == null ? -1 : result.id(),
             /* label= */ timeline.isPaxos() ? "" : operationLabel(call, sendsWithId, objects));
     all.add(operation);
     for (Send send : sendsWithId) {
       RequestedOperation requested =
           new RequestedOperation(
               RequestedOperation.id(Messages.body(send.msg())).orElseThrow(), operation);
-      bySend.put(timeline.indexOf(send.id()), requested);
+      bySend.put(send.id(), requested);
       byId.computeIfAbsent(requested.id(), any -> new LinkedHashSet<>()).add(requested);
     }
   }

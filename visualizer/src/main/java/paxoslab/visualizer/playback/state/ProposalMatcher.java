@@ -111,7 +111,7 @@ record ProposalMatcher(
       TraceEvent event = timeline.event(i);
       // After a reply or timeout, continue from the send of the request.
       boolean waited = event instanceof DeliverReply || event instanceof TraceEvent.Timeout;
-      int next = waited ? timeline.matter().requestIndex(i) : timeline.indexOf(event.cause());
+      int next = waited ? timeline.matter().requestIndex(i) : event.cause();
       i = next < i ? next : -1;
     }
     return i < 0 ? Optional.empty() : Optional.ofNullable(bySend.get(timeline.sent(i)));

@@ -141,7 +141,7 @@ public final class ReconstructedDisks {
     int last = index;
     while (last + 1 < events.size()
         && (events.get(last + 1) instanceof Disk || events.get(last + 1) instanceof TraceEvent.Log)
-        && events.get(last + 1).cause() == events.get(index).id()) {
+        && events.get(last + 1).cause() == index) {
       last++;
     }
     return last;

@@ -21,7 +21,7 @@ import paxoslab.visualizer.playback.state.ObjectHistory.Version;
 /**
  * Computes the results that a correct service would have returned. It replays the clients'
  * operations one at a time on the lab's sequential {@link Model}, in the order in which they took
- * effect in the run. Events are given by timeline index.
+ * effect in the run. Events are given by id.
  */
 record SerialReplay(Timeline timeline) {
   /**

@@ -85,14 +85,13 @@ record ServerActionLabels(Timeline timeline, ServerTable table) {
   /** The server's last request for votes, unless that is of another term or it has led since. */
   private Optional<TraceEvent.Send> currentVoteRequest(int index, int lane) {
     Predicate<TraceEvent> requestsVote =
-        event ->
-            event instanceof TraceEvent.Send && table.asksForVote(timeline.indexOf(event.id()));
+        event -> event instanceof TraceEvent.Send && table.asksForVote(event.id());
     if (!(timeline.last(index, lane, requestsVote).orElse(null)
         instanceof TraceEvent.Send request)) {
       return Optional.empty();
     }
     Roles roles = Roles.of(timeline);
-    int sent = timeline.indexOf(request.id());
+    int sent = request.id();
     boolean isCurrent =
         roles.epochOfMessage(sent, timeline) == roles.at(index, lane).epoch()
             && IntStream.range(sent, index).noneMatch(i -> roles.at(i, lane).leads());

@@ -43,7 +43,7 @@ public final class ServerStores {
       Operations.of(timeline).all().stream()
           .filter(
               operation -> finding.rule().equals(StoreRules.KV_ONCE.id()) && !operation.isRead())
-          .filter(operation -> finding.evidence().contains(timeline.event(operation.call()).id()))
+          .filter(operation -> finding.evidence().contains(operation.call()))
           .forEach(repeatedWrites::add);
     }
     Set<List<Integer>> seen = new HashSet<>();

@@ -31,8 +31,8 @@ import paxoslab.wire.LabRequest;
  *
  * <p>The diagram follows only the one or two <i>objects</i> (keys) that the run's violation
  * concerns, so writes to other objects are omitted. The lab's {@link Parts} declaration says which
- * shard holds an object. Events are given by timeline index, nodes by lane (their number), and
- * groups by their position in {@link #groups}.
+ * shard holds an object. Events are given by id, nodes by lane (their number), and groups by their
+ * position in {@link #groups}.
  */
 public final class ShardHistory {
   private final Timeline timeline;
@@ -292,8 +292,8 @@ public final class ShardHistory {
   public IntStream evidenceReplies() {
     return Findings.mainViolation(timeline.trace()).stream()
         .flatMap(finding -> finding.evidence().stream())
-        .mapToInt(timeline::indexOf)
-        .filter(i -> i >= 0 && timeline.event(i) instanceof TraceEvent.DeliverReply)
+        .mapToInt(Integer::intValue)
+        .filter(i -> timeline.has(i) && timeline.event(i) instanceof TraceEvent.DeliverReply)
         .filter(i -> groupOf(timeline.lane(i)) >= 0 && timeline.sent(i) >= 0);
   }
 
@@ -309,8 +309,8 @@ public final class ShardHistory {
   public IntStream rejections(Finding finding) {
     boolean clientIsStalled = finding.severity() == Severity.BOUND && waits().isEmpty();
     return finding.evidence().stream()
-        .mapToInt(timeline::indexOf)
-        .filter(i -> clientIsStalled && i >= 0)
+        .mapToInt(Integer::intValue)
+        .filter(i -> clientIsStalled && timeline.has(i))
         .filter(i -> timeline.answersClient(i) && groupOf(timeline.lane(i)) >= 0)
         .filter(i -> !Replies.isOk(((TraceEvent.Reply) timeline.event(i)).msg()));
   }

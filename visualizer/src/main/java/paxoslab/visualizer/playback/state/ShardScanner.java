@@ -37,7 +37,7 @@ import paxoslab.wire.Value;
  *       for.
  * </ul>
  *
- * <p>Events are given by timeline index, and groups by their position in the trace header.
+ * <p>Events are given by id, and groups by their position in the trace header.
  */
 final class ShardScanner {
   private final Timeline timeline;

@@ -56,8 +56,7 @@ public sealed interface StateTable {
       return timeline.size() > 0
           && timeline
               .last(index, lane, TraceEvent.Kill.class::isInstance)
-              .map(crash ->
-                  Acceptors.of(timeline).at(timeline.indexOf(crash.id()) - 1, instance, lane))
+              .map(crash -> Acceptors.of(timeline).at(crash.id() - 1, instance, lane))
               .filter(before -> before.np() >= 0)
               .isPresent();
     }

@@ -7,7 +7,7 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.wire.Brief;
 
 /**
- * One operation of a client, from its call to its result. Events are given by timeline index.
+ * One operation of a client, from its call to its result. Events are given by id.
  *
  * @param client the client's node number
  * @param op the operation's name, such as {@code get}, {@code put} or {@code append}

@@ -78,7 +78,7 @@ record ViolationObjects(String main, List<String> all, Set<TimelineOperation> op
     List<Integer> cause =
         finding.kind() == Finding.Kind.WRONG_ANSWER ? List.of() : finding.evidence();
     return Stream.concat(cause.stream(), Stream.of(finding.at()))
-        .flatMap(id -> Operations.of(timeline).at(timeline.indexOf(id)).stream())
+        .flatMap(id -> Operations.of(timeline).at(id).stream())
         .findFirst();
   }
 

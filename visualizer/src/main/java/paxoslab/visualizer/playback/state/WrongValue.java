@@ -17,7 +17,7 @@ import paxoslab.wire.Value;
 /**
  * The wrong value behind a violation in a sharded store: a replica group has a value for an object
  * (a key) that the earlier operations didn't produce. The group reveals it in a reply to a client,
- * or when it hands over a shard that lacks the last write. Events are given by timeline index.
+ * or when it hands over a shard that lacks the last write. Events are given by id.
  *
  * @param index the event at which a server of the group reveals the value
  * @param group the number of the group that has the value
@@ -45,7 +45,7 @@ public record WrongValue(
     if (event instanceof TraceEvent.Return result
         && finding != null
         && !(hasRepeatedWrite && finding.rule().equals(LabRules.ONCE.id()))
-        && Findings.blamesResult(finding, run.indexOf(result.id()), run)
+        && Findings.blamesResult(finding, result.id(), run)
         && result.value() instanceof Value.Text returned) {
       return run.run()
           .event(result.cause())
@@ -64,7 +64,7 @@ public record WrongValue(
 
   private static WrongValue fromReply(
       TraceEvent.Reply reply, int client, String value, Timeline run, ShardHistory history) {
-    int index = run.indexOf(reply.id());
+    int index = reply.id();
     int group = history.groupOf(reply.from());
     String object = history.mainObject();
     int part = history.shardOf(object);
@@ -90,7 +90,7 @@ public record WrongValue(
    */
   private static Optional<WrongValue> fromHandover(
       TraceEvent.Send send, Timeline run, ShardHistory history) {
-    int index = run.indexOf(send.id());
+    int index = send.id();
     String object = history.mainObject();
     String value = history.correctValue(object, index - 1);
     // The value may include unacknowledged writes, and a swap may have moved it away.

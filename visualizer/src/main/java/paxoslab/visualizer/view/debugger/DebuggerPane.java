@@ -350,7 +350,7 @@ public final class DebuggerPane extends SplitPane {
     if (openFile != null && target.line() != null) {
       openFile = target.line().file();
     }
-    pinnedIndex = Math.max(0, run.timeline().indexAtOrBefore(target.event()));
+    pinnedIndex = run.timeline().nearestEvent(target.event());
     goToIndex.accept(pinnedIndex);
   }
 

@@ -38,7 +38,7 @@ record RelatedSteps(Timeline run, DebugSession session) {
    * stalled run, whose last event is arbitrary.
    */
   Optional<Position> failingAt(TraceEvent event) {
-    if (isStalled() && event.id() == run.event(run.size() - 1).id()) {
+    if (isStalled() && event.id() == run.size() - 1) {
       return failing().map(step -> new Position(step.node(), event.id(), /* line= */ null));
     }
     boolean isViolation =

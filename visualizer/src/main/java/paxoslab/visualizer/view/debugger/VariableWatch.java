@@ -111,9 +111,7 @@ record VariableWatch(
     NavigableMap<Double, VariableSample> valuesByX = new TreeMap<>();
     for (VariableSample value : values) {
       double x =
-          value.event() < 0
-              ? layout.left()
-              : Math.floor(layout.x(run.indexAtOrBefore(value.event())));
+          value.event() < 0 ? layout.left() : Math.floor(layout.x(run.nearestEvent(value.event())));
       if (x <= layout.right()) {
         valuesByX.put(Math.max(layout.left(), x), value);
       }

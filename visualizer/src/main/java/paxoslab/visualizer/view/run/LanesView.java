@@ -40,7 +40,7 @@ import paxoslab.visualizer.view.widgets.CanvasView;
  * <p>{@link Diagram} computes the layout, and a {@link Content} says which part of the run to draw.
  * This class holds the state of the user's interaction: the zoom, the dragged offset, the
  * highlighted events, and the message under the mouse. It also finds the event at a point, for
- * clicks and tooltips. Events are identified by their index in the timeline.
+ * clicks and tooltips. Events are given by id.
  */
 public final class LanesView extends CanvasView {
   private static final String ACCESSIBLE_NAME = "Space-time diagram";
@@ -301,7 +301,7 @@ public final class LanesView extends CanvasView {
     Timeline timeline = run.timeline();
     return Evidence.violationToShow(timeline, index)
         .filter(violation ->
-            timeline.indexOf(violation.at()) == index
+            violation.at() == index
                 || EventSelection.of(timeline).forViolation(violation).get(index))
         .isPresent();
   }
@@ -394,7 +394,7 @@ public final class LanesView extends CanvasView {
     if (event < 0) {
       return null;
     }
-    return "event %d: %s".formatted(run.timeline().event(event).id(), run.captions().at(event));
+    return "event %d: %s".formatted(event, run.captions().at(event));
   }
 
   @Override

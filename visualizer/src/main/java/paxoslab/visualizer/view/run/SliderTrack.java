@@ -61,11 +61,9 @@ public record SliderTrack(double position, String label, List<Sign> signs) {
     if (run.size() == 0) {
       return track;
     }
-    String event = "event " + run.event(cursor.current().index()).id();
+    String event = "event " + cursor.current().index();
     String label =
-        cursor.isOnStep()
-            ? track.label + " · " + event
-            : event + " of " + run.event(run.size() - 1).id();
+        cursor.isOnStep() ? track.label + " · " + event : event + " of " + (run.size() - 1);
     return new SliderTrack(track.position, label, signs);
   }
 

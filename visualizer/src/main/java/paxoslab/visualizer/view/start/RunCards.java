@@ -13,7 +13,6 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.VBox;
 import org.apache.commons.lang3.StringUtils;
-import paxoslab.trace.Trace;
 import paxoslab.visualizer.cluster.RingSlide;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -140,8 +139,8 @@ record RunCards(Consumer<Path> open, Executor background) {
   /** Reads a run in the background, and says on the label if that fails. */
   private static void load(Path trace, Label label, Consumer<Timeline> show) {
     try {
-      Trace recorded = TraceFile.open(trace).trace();
-      show.accept(new Timeline(recorded, Notes.of(trace, recorded)));
+      TraceFile recorded = TraceFile.open(trace);
+      show.accept(new Timeline(recorded.trace(), Notes.of(trace, recorded)));
     } catch (IOException e) {
       Platform.runLater(() -> label.setText("This run can't be read; open it to see why."));
     } catch (RuntimeException e) {

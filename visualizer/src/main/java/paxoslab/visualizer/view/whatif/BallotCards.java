@@ -73,8 +73,7 @@ record BallotCards(
             Styles.label(status, "fate", status));
     Node promised = votes(ballot, Phase.PREPARE, "promises heard");
     VBox card = new VBox(title, new FlowPane(promised, votes(ballot, Phase.ACCEPT, "accepted")));
-    Predicate<InFlightMessage> isOfBallot =
-        message -> ballot.includesSend(branch.timeline().indexOf(message.sendId()));
+    Predicate<InFlightMessage> isOfBallot = message -> ballot.includesSend(message.sendId());
     Stream<InFlightMessage> inFlight = controller.prompt.choices.waiting().stream();
     List<InFlightMessage> waiting =
         inFlight.filter(isOfBallot.and(message -> !message.isIrrelevantReply())).toList();

@@ -86,17 +86,17 @@ final class QuestionPicker {
    */
   private Comparator<InFlightMessage> manualRunPreference() {
     int afterLastCall = run.where(TraceEvent.Call.class::isInstance).length();
-    // The send index of the message whose fate the user chose last, or -1.
-    int lastHandled = branch.change() == null ? -1 : run.indexOf(branch.change().messageId());
+    // The send of the message whose fate the user chose last, or -1.
+    int lastHandled = branch.change() == null ? -1 : branch.change().messageId();
     return Comparator.comparing(InFlightMessage::isUrgent)
         // Stay with the ballot of the user's last choice, or else with the latest proposal.
         .thenComparing(
             message -> lastHandled >= 0 && message.ballot() == run.matter().ballot(lastHandled))
-        .thenComparing(message -> sendIndex(message) >= afterLastCall)
+        .thenComparing(message -> message.sendId() >= afterLastCall)
         // Finish the oldest round first: its requests, and then promises that report a value.
         .thenComparing(message -> -stepOfRequest(message))
-        .thenComparing(message -> run.event(sendIndex(message)) instanceof TraceEvent.Send)
-        .thenComparing(message -> run.bringsValue(sendIndex(message)))
+        .thenComparing(message -> run.event(message.sendId()) instanceof TraceEvent.Send)
+        .thenComparing(message -> run.bringsValue(message.sendId()))
         // Prefer neighbouring peers, so that the arrows of replies don't cross in the diagram.
         .thenComparing(message -> -Math.abs(message.from() - message.to()));
   }
@@ -110,12 +110,11 @@ final class QuestionPicker {
         .thenComparing(this::matters)
         .thenComparing(InFlightMessage::comesNext)
         .thenComparing(branch::outcomeDependsOn)
-        .thenComparingInt(message -> run.column(sendIndex(message)));
+        .thenComparingInt(message -> run.column(message.sendId()));
   }
 
   private boolean isOfStalledInstance(InFlightMessage message) {
-    return stalledInstance >= 0
-        && Acceptors.of(run).instance(sendIndex(message)) == stalledInstance;
+    return stalledInstance >= 0 && Acceptors.of(run).instance(message.sendId()) == stalledInstance;
   }
 
   /** Says so if a choice point asks about another instance, although the stalled one had begun. */
@@ -133,11 +132,7 @@ final class QuestionPicker {
 
   /** The number of the step that sent this request, or the request that this reply answers. */
   private int stepOfRequest(InFlightMessage message) {
-    return run.column(run.matter().requestIndex(sendIndex(message)));
-  }
-
-  private int sendIndex(InFlightMessage message) {
-    return run.indexOf(message.sendId());
+    return run.column(run.matter().requestIndex(message.sendId()));
   }
 
   /**
@@ -145,20 +140,20 @@ final class QuestionPicker {
    * have an effect.
    */
   private boolean matters(InFlightMessage message) {
-    int sendIndex = sendIndex(message);
+    int sendId = message.sendId();
     return !message.isIrrelevantReply()
         && run.arrows()
-            .leaving(sendIndex)
+            .leaving(sendId)
             .filter(Arrow::isHeard)
-            .anyMatch(delivery -> hasEffect(delivery, sendIndex) || run.isPaxos());
+            .anyMatch(delivery -> hasEffect(delivery, sendId) || run.isPaxos());
   }
 
-  private boolean hasEffect(Arrow delivery, int sendIndex) {
+  private boolean hasEffect(Arrow delivery, int sendId) {
     boolean changesReceiver =
         delivery.kind() == Arrow.Kind.REQUEST
             && (isDrawn(delivery.end())
                 || !ServerTable.of(run).actionLabel(delivery.end()).isEmpty());
-    return changesReceiver || (!delivery.rejected() && isDrawn(sendIndex));
+    return changesReceiver || (!delivery.rejected() && isDrawn(sendId));
   }
 
   /**
@@ -192,12 +187,12 @@ final class QuestionPicker {
         .limit(MAX_SEARCHED_STEPS)
         .flatMap(arrow ->
             branch.optionsAt(arrow.start()).waiting().stream()
-                .filter(message -> sendIndex(message) == arrow.start()))
+                .filter(message -> message.sendId() == arrow.start()))
         .max(Comparator.comparing(this::isLost).thenComparing(recordedRunPreference()));
   }
 
   private boolean isLost(InFlightMessage message) {
-    return run.arrows().leaving(sendIndex(message)).anyMatch(Arrow::isLost);
+    return run.arrows().leaving(message.sendId()).anyMatch(Arrow::isLost);
   }
 
   // ---- picking a choice point ----
@@ -242,7 +237,7 @@ final class QuestionPicker {
     boolean atViolation = index >= tooLateIndex;
     long oldestMicros = run.time(Math.min(nearest, start)) - MAX_MESSAGE_AGE_MICROS;
     Predicate<InFlightMessage> isEligible =
-        message -> atViolation || (atLectureStop && run.time(sendIndex(message)) > oldestMicros);
+        message -> atViolation || (atLectureStop && run.time(message.sendId()) > oldestMicros);
     return findChoicePoint(start, BACKWARDS, isEligible.and(branch::outcomeDependsOn))
         .orElse(nearest);
   }
@@ -251,7 +246,7 @@ final class QuestionPicker {
     Acceptors acceptors = Acceptors.of(run);
     return run.isPaxosAlone()
         && acceptors.manyInstances()
-        && acceptors.instance(sendIndex(message)) == acceptors.instance(index);
+        && acceptors.instance(message.sendId()) == acceptors.instance(index);
   }
 
   private boolean isArrivalFromOtherNode(int index) {
@@ -266,12 +261,12 @@ final class QuestionPicker {
    * is the request's arrival.
    */
   private int pointOfNoReturn(boolean atLectureStop) {
-    int decisiveIndex = run.trace().failure().map(run::indexOf).orElse(run.size());
+    int decisiveIndex = run.trace().failure().map(run::eventOf).orElse(run.size());
     if (Milestone.choosesTwice(run)) {
       // The harm is done when a second value is chosen, although the peers report it only later.
       decisiveIndex = Milestone.decisions(run, /* defaultInstance= */ 0).get(1).index();
     }
-    int causeIndex = run.trace().failure().map(new EventLines(run)::blamedEventIndex).orElse(-1);
+    int causeIndex = run.trace().failure().map(new EventLines(run)::blamedEvent).orElse(-1);
     boolean isCausedByRequest =
         causeIndex >= 0 && run.event(causeIndex) instanceof TraceEvent.Deliver;
     if (isCausedByRequest && !atLectureStop && !run.isPaxos()) {

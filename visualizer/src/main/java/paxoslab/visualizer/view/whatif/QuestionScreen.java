@@ -175,9 +175,10 @@ final class QuestionScreen {
       view.drawClusters(choice);
       return;
     }
-    int lastMessageId = branch.change() == null ? TraceEvent.NONE : branch.change().messageId();
+    int lastMessageId =
+        branch.change() == null ? TraceEvent.NONE : branch.change().sendIn(run.timeline());
     int markedMessageId = nextMessage != null ? nextMessage.sendId() : lastMessageId;
-    view.draw(run.timeline().indexOf(markedMessageId), choice);
+    view.draw(markedMessageId, choice);
   }
 
   // ---- options ----

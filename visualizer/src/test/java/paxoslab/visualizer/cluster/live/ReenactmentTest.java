@@ -112,7 +112,7 @@ class ReenactmentTest {
   private static Optional<String> violation(Timeline run, int index) {
     return run.trace()
         .failure()
-        .filter(failure -> run.indexOf(failure) <= index)
+        .filter(failure -> run.eventOf(failure) <= index)
         .map(Finding::rule);
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
+import paxoslab.trace.StoredIds;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.sample.Samples;
@@ -41,6 +42,7 @@ class EventAnchorsTest {
         new TraceEvent.Reply(
             first + 3, first, rpc, 1, 0, new PrepareReply(true, 3, -1, null), first + 2, line),
         new TraceEvent.DeliverReply(first + 4, first, rpc, 1, 0, first + 3));
-    return new EventAnchors(new Trace(Samples.healthy().header(), List.of(), events, List.of()));
+    return new EventAnchors(
+        new Trace(Samples.healthy().header(), List.of(), events, List.of()), new StoredIds());
   }
 }

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.trace.EditedTraceFile;
+import paxoslab.trace.StoredIds;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.sample.Samples;
@@ -58,9 +60,34 @@ class MovedNotesTest {
   }
 
   @Test
+  void notesFollowTheRenumberingOfATraceWithGaps() throws IOException {
+    Notes.writeShipped(
+        folder.resolve("run.jsonl.notes.json"), Map.of(2, new Note("deleted"), 4, marking(3)));
+    EditedTraceFile.write(file, run("abcde"), event -> event.id() != 0 && event.id() != 2);
+    TraceFile edited = TraceFile.open(file);
+
+    Notes notes = Notes.of(file, edited);
+
+    assertThat(notes.all()).isEqualTo(Map.of(2, marking(1)));
+    assertThat(notes.warnings(edited.trace())).singleElement().asString().contains("event 2");
+  }
+
+  @Test
+  void noteOnATraceWithGapsIsSavedWithTheIdsOfItsFile() throws IOException {
+    EditedTraceFile.write(file, run("abcde"), event -> event.id() != 0 && event.id() != 2);
+    TraceFile edited = TraceFile.open(file);
+
+    Notes.of(file, edited).put(2, marking(1));
+
+    assertThat(Notes.of(file).all()).isEqualTo(Map.of(4, marking(3)));
+    assertThat(Notes.of(file, edited).ownNote(2)).isEqualTo(marking(1));
+    assertThat(Notes.of(file, edited).warnings(edited.trace())).isEmpty();
+  }
+
+  @Test
   void eachEventOfARealRunIsFoundAmongOthersOfItsKind() {
     Trace run = Samples.brokenPromise();
-    EventAnchors anchors = new EventAnchors(run);
+    EventAnchors anchors = new EventAnchors(run, new StoredIds());
     for (TraceEvent event : run.events()) {
       EventAnchors.Anchor here = anchors.anchorOf(event.id()).orElseThrow();
       EventAnchors.Anchor elsewhere =

@@ -49,7 +49,7 @@ class NotesTest {
     Timeline run = new Timeline(Samples.brokenPromise());
     Notes notes = Notes.of(trace());
     notes.put(
-        run.event(2).id(),
+        2,
         new Note(
             "a",
             "",
@@ -62,9 +62,9 @@ class NotesTest {
             null,
             List.of(),
             null));
-    notes.put(run.event(4).id(), new Note("b"));
+    notes.put(4, new Note("b"));
     notes.put(
-        run.event(6).id(),
+        6,
         new Note(
             "c",
             "",

@@ -94,7 +94,7 @@ class EvidenceTest {
       Timeline run = new Timeline(TraceFile.open(file).trace());
       Finding finding = run.trace().findings().get(0);
       Map<Integer, Integer> numbers = Evidence.of(finding, run).numbers();
-      assertThat(numbers.get(run.indexOf(finding))).as(name).isPositive();
+      assertThat(numbers.get(run.eventOf(finding))).as(name).isPositive();
       assertThat(numbers.values()).as(name).contains(1, 2);
     }
   }

@@ -188,8 +188,8 @@ class EventSelectionTest {
       BitSet shown = selection(run).forWholeRun();
       for (int i : Acceptors.of(run).changes().stream().toArray()) {
         if (run.event(i) instanceof TraceEvent.Reply reply) {
-          int arrival = run.indexOf(reply.cause());
-          int sent = run.indexOf(run.event(arrival).send());
+          int arrival = reply.cause();
+          int sent = run.event(arrival).send();
           assertThat(List.of(i, arrival, sent)).as("%s, event %d", file, i).allMatch(shown::get);
         }
       }
@@ -259,7 +259,7 @@ class EventSelectionTest {
   void theViolationsEntryIsShownReachingEachServer() throws IOException {
     Labs.tryLoad("raft", ProjectRoot.ofProcess());
     Timeline run = run("labs/raft/gallery/figure-8b-early-commit.jsonl");
-    int broken = run.indexOf(run.trace().findings().get(0));
+    int broken = run.eventOf(run.trace().findings().get(0));
     assertThat(selection(run).focusedOn(List.of(broken)).stream())
         .filteredOn(i -> run.event(i) instanceof TraceEvent.Deliver)
         .filteredOn(
@@ -325,7 +325,7 @@ class EventSelectionTest {
       }
     }
     Timeline run = new Timeline(b.build());
-    assertThat(selection(run).forWholeRun().get(run.indexOf(heard)))
+    assertThat(selection(run).forWholeRun().get(heard))
         .as("it seems to have a majority without that")
         .isTrue();
   }

@@ -23,7 +23,7 @@ class HappenedBeforeTest {
   @Test
   void aMessagesSendIsInItsArrivalsPast() {
     int arrival = first(TraceEvent.Deliver.class);
-    int sent = run.indexOf(((TraceEvent.Deliver) run.event(arrival)).send());
+    int sent = ((TraceEvent.Deliver) run.event(arrival)).send();
     assertThat(causality.pastAndFuture(arrival).get(sent)).isTrue();
     assertThat(causality.pastAndFuture(sent).get(arrival)).isTrue();
   }

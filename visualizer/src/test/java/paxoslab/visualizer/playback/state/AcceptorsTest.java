@@ -53,7 +53,7 @@ class AcceptorsTest {
   @Test
   void aBrokenPromiseShowsAsAnAcceptedBallotBelowThePromise() {
     Timeline timeline = new Timeline(Samples.brokenPromise());
-    int at = timeline.indexOf(timeline.trace().findings().get(0));
+    int at = timeline.eventOf(timeline.trace().findings().get(0));
 
     AcceptorState state = Acceptors.of(timeline).at(at, 0, 1);
     assertThat(state.np()).isEqualTo(5);

@@ -17,8 +17,7 @@ class AwaitedDoneTest {
     int last = trace.done(1, 5);
     Timeline run = new Timeline(trace.build());
 
-    assertThat(ForgettingTracker.of(run).describeStatus(run.indexOf(last), 0))
-        .isEqualTo("no done > 1 from p1");
+    assertThat(ForgettingTracker.of(run).describeStatus(last, 0)).isEqualTo("no done > 1 from p1");
   }
 
   @Test
@@ -28,7 +27,6 @@ class AwaitedDoneTest {
     int last = trace.done(0, 0);
     Timeline run = new Timeline(trace.build());
 
-    assertThat(ForgettingTracker.of(run).describeStatus(run.indexOf(last), 0))
-        .isEqualTo("no done > -1 from p1");
+    assertThat(ForgettingTracker.of(run).describeStatus(last, 0)).isEqualTo("no done > -1 from p1");
   }
 }

@@ -61,8 +61,8 @@ class OnlyProvenStateTest {
     Timeline run = new Timeline(trace.build());
     StateTable table = new StateTable.DoneAndMin(run);
 
-    assertThat(table.at(run.indexOf(last), 0, 1)).isEqualTo("-1");
-    assertThat(table.at(run.indexOf(last), 1, 1)).isEqualTo(StateTable.UNKNOWN);
+    assertThat(table.at(last, 0, 1)).isEqualTo("-1");
+    assertThat(table.at(last, 1, 1)).isEqualTo(StateTable.UNKNOWN);
   }
 
   @Test
@@ -240,7 +240,7 @@ class OnlyProvenStateTest {
   void aViolationThatIsOnlyDetectedAtAResultDoesNotMakeThatResultWrong() throws IOException {
     Timeline run = recorded("counter/gallery/01-one-client");
     TimelineOperation last = Operations.of(run).all().get(1);
-    int at = run.event(last.result()).id();
+    int at = last.result();
     Finding inside = new Finding("save-restore", Severity.HARD, at, 0, "", List.of(), null);
     Finding wrong = Finding.of(LabRules.LINEARIZABLE, "").at(at, last.client());
     assertThat(last.isWrong(until(run, last.result(), inside))).isFalse();

@@ -185,7 +185,7 @@ class OperationsTest {
     assertThat(values)
         .extracting(ObjectHistory.Version::value)
         .containsExactly("\"\"", "\"a1\"", "\"a1other\"");
-    assertThat(values.get(2).from()).isEqualTo(timeline.indexOf(both));
+    assertThat(values.get(2).from()).isEqualTo(both);
   }
 
   @Test

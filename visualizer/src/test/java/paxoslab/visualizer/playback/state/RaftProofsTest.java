@@ -133,7 +133,7 @@ class RaftProofsTest {
   void aRestartedServersVoteIsUnknownUntilItSendsOrWritesOne() {
     play("entries-are-answered-before-sync", "T23", 10);
 
-    assertThat(ServerTable.of(run).at(run.indexOf(finding), finding.peer(), 1))
+    assertThat(ServerTable.of(run).at(run.eventOf(finding), finding.peer(), 1))
         .isEqualTo(StateTable.UNKNOWN);
   }
 
@@ -141,7 +141,7 @@ class RaftProofsTest {
   void aWhatIfReportsAStallWhileTheClientStillWaits() throws Exception {
     play("client-stays-with-its-server", "T09", 1);
     WhatIf tree = WhatIf.of(run.trace(), wrong);
-    WhatIfChange other = Runs.changes(tree.original(), run.indexOf(finding.at())).get(0);
+    WhatIfChange other = Runs.changes(tree.original(), finding.at()).get(0);
 
     WhatIfOutcome came =
         WhatIfOutcome.of(tree.branchFrom(tree.original(), other), run, RunSources.NONE);
@@ -154,7 +154,7 @@ class RaftProofsTest {
   void aVoteThatOutlivesItsTermStaysInTheTable() {
     play("old-vote-in-a-new-term", "T03", 1);
 
-    assertThat(ServerTable.of(run).at(run.indexOf(finding), finding.peer(), 1)).isEqualTo("s1");
+    assertThat(ServerTable.of(run).at(run.eventOf(finding), finding.peer(), 1)).isEqualTo("s1");
   }
 
   @Test
@@ -168,14 +168,14 @@ class RaftProofsTest {
   void aLeaderHasNoVotesForATermInWhichItWasNeverACandidate() {
     play("old-leader-goes-on", "T04", 4);
 
-    assertThat(ServerTable.of(run).votesLabel(run.indexOf(finding), finding.peer())).isEmpty();
+    assertThat(ServerTable.of(run).votesLabel(run.eventOf(finding), finding.peer())).isEmpty();
   }
 
   @Test
   void aLeaderThatIgnoresALaterTermKeepsItsTermInTheDiagram() {
     play("replys-term-is-ignored", "T22", 2);
 
-    assertThat(Roles.of(run).at(run.indexOf(finding), finding.peer()).leaderTitle())
+    assertThat(Roles.of(run).at(run.eventOf(finding), finding.peer()).leaderTitle())
         .isEqualTo("leads term 1");
   }
 
@@ -238,7 +238,7 @@ class RaftProofsTest {
   private List<String> drawn() {
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
     DrawingOptions frame = new DrawingOptions(1024, 400, Theme.DARK, 1);
-    Drawing lanes = diagram.drawLanes(frame, run.indexOf(finding), Content.Run.PROOF);
+    Drawing lanes = diagram.drawLanes(frame, run.eventOf(finding), Content.Run.PROOF);
     return lanes.marks(Mark.Words.class).stream().map(Mark.Words::text).toList();
   }
 
@@ -246,7 +246,7 @@ class RaftProofsTest {
   void aLogShowsWhatItsServerAppendedAfterConflictingEntries(@TempDir Path folder)
       throws IOException {
     playEdited(folder, DELETION, "// Deletes nothing.", "T15");
-    int at = run.indexOf(finding);
+    int at = run.eventOf(finding);
     Value.Struct disk =
         (Value.Struct) ReconstructedDisks.of(run).at(at, finding.peer()).get(0).durable();
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
@@ -266,15 +266,15 @@ class RaftProofsTest {
       throws IOException {
     playEdited(folder, DELETION, "// Deletes nothing.", "T20");
 
-    assertLogsMatchDisks(run.indexOf(finding));
+    assertLogsMatchDisks(run.eventOf(finding));
   }
 
   @Test
   void aServerThatOverwritesItsSavedLogLosesThoseEntries(@TempDir Path folder) throws IOException {
     playEdited(folder, "log = new ArrayList<>(kept.log());", "log = new ArrayList<>();", "T21");
 
-    assertThat(ServerTable.of(run).log().at(run.indexOf(finding), finding.peer())).isEmpty();
-    assertLogsMatchDisks(run.indexOf(finding));
+    assertThat(ServerTable.of(run).log().at(run.eventOf(finding), finding.peer())).isEmpty();
+    assertLogsMatchDisks(run.eventOf(finding));
   }
 
   @Test

@@ -35,10 +35,10 @@ class VotesTest {
 
   @Test
   void aCandidatesTermBeginsWithItsTimeoutNotWithItsRequests() {
-    assertThat(ServerTable.of(run).beginsElection(run.indexOf(TIMEOUT))).isTrue();
-    assertThat(ServerTable.of(run).beginsElection(run.indexOf(REQUEST))).isFalse();
-    assertThat(Roles.of(run).at(run.indexOf(TIMEOUT), S2).epoch()).isEqualTo(1);
-    assertThat(Roles.of(run).at(run.indexOf(TIMEOUT) - 1, S2).epoch()).isNegative();
+    assertThat(ServerTable.of(run).beginsElection(TIMEOUT)).isTrue();
+    assertThat(ServerTable.of(run).beginsElection(REQUEST)).isFalse();
+    assertThat(Roles.of(run).at(TIMEOUT, S2).epoch()).isEqualTo(1);
+    assertThat(Roles.of(run).at(TIMEOUT - 1, S2).epoch()).isNegative();
   }
 
   @Test
@@ -56,13 +56,13 @@ class VotesTest {
     Timeline asks =
         new Timeline(TraceFile.open(Files.write(directory.resolve("run.jsonl"), edited)).trace());
 
-    assertThat(ServerTable.of(asks).at(asks.indexOf(VOTE + 1), 1, 1)).isEqualTo("s2");
+    assertThat(ServerTable.of(asks).at(VOTE + 1, 1, 1)).isEqualTo("s2");
   }
 
   /** Otherwise the candidate would seem to lead without a majority. */
   @Test
   void aVoteInAViolationsEvidenceIsShownArriving() {
     assertThat(EventSelection.of(run).proofSteps().orElseThrow().stream())
-        .contains(run.indexOf(VOTE), run.indexOf(VOTE_ARRIVES));
+        .contains(VOTE, VOTE_ARRIVES);
   }
 }

@@ -32,8 +32,7 @@ class VariableWatchTest {
         new Diagram(run, MEASURE).layOut(frame, run.size() - 1, Content.Run.PROOF);
     List<VariableSample> values =
         IntStream.range(0, run.size())
-            .mapToObj(
-                i -> new VariableSample(run.event(i).id(), i % 2 == 0 ? "7" : "x".repeat(300)))
+            .mapToObj(i -> new VariableSample(i, i % 2 == 0 ? "7" : "x".repeat(300)))
             .toList();
 
     List<Mark> added =
