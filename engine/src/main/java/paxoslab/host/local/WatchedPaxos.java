@@ -2,11 +2,13 @@ package paxoslab.host.local;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Supplier;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.AcceptReply;
 import paxoslab.api.ChooseArgs;
 import paxoslab.api.ChooseReply;
+import paxoslab.api.Fate;
 import paxoslab.api.Paxos;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
@@ -74,7 +76,8 @@ final class WatchedPaxos implements Paxos {
     node.watches.touch(seq);
     Status status = query(() -> peer.status(seq));
     if (node.probes.follows(seq)) {
-      node.effects.add(new Effect.StatusCalled(seq, status.fate(), node.code.here()));
+      Fate fate = Objects.requireNonNull(status.fate(), "the fate that status returns");
+      node.effects.add(new Effect.StatusCalled(seq, fate, node.code.here()));
     }
     return status;
   }
