@@ -125,7 +125,7 @@ final class LogActions {
             .filter(diagram.current().points()::contains)
             .toList();
     String server = run.laneName(action.lane());
-    String value = new StepCaptions(run).formatValue(run.matter().value(action.index()));
+    String value = StepCaptions.formatValue(run.matter().value(action.index()), run);
     if (spansInstances(action, run)) {
       int first = run.matter().instance(points.get(0));
       int last = action.instance(run);
@@ -168,7 +168,7 @@ final class LogActions {
             .formatted(
                 text,
                 names(losers),
-                new StepCaptions(run).formatValue(run.matter().value(losers.getFirst())));
+                StepCaptions.formatValue(run.matter().value(losers.getFirst()), run));
   }
 
   private String names(List<Integer> starts) {

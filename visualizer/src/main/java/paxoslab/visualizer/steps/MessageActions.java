@@ -208,4 +208,9 @@ final class MessageActions {
   private static Action action(Action.Kind kind, int index, int lane, List<Arrow> arrows) {
     return new Action(kind, index, lane, new Layer(List.copyOf(arrows), List.of()));
   }
+
+  /** True if an event follows another so soon that one action may describe both. */
+  static boolean isPrompt(int earlier, int later, Timeline run) {
+    return run.time(later) - run.time(earlier) < LATE_MICROS;
+  }
 }

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -59,8 +58,7 @@ final class PhaseActions {
   private final List<Burst> bursts = new ArrayList<>();
   private final List<Attempt> futileResends = new ArrayList<>();
 
-  /** By the first event of an exchange, the results with which peers learn or forget through it. */
-  private final Map<Integer, List<Integer>> results = new HashMap<>();
+  private final ExchangeResults results;
 
   /**
    * Events of an exchange that one action tells. It also tells those that follow promptly, unless
@@ -89,20 +87,9 @@ final class PhaseActions {
       }
     }
     List<Exchange> exchanges = Exchange.group(rounds, run);
-    assignLearners(exchanges);
-    exchanges.stream()
-        .filter(exchange -> exchange.phase() == Phase.FORGET)
-        .forEach(this::assignRisesOfMin);
-    Map<Integer, Integer> lastPrepareByAccept = new HashMap<>();
-    for (Exchange exchange : exchanges) {
-      int accept = proposers.firstAccept(exchange.start());
-      if (exchange.phase() == Phase.PREPARE
-          && accept > exchange.start()
-          && isInSelectedStep(accept)) {
-        lastPrepareByAccept.put(accept, exchange.start());
-      }
-    }
-    Set<Integer> leadToPhaseTwo = new HashSet<>(lastPrepareByAccept.values());
+    this.results = new ExchangeResults(run, exchanges, nodeActions.keySet(), selected);
+    nodeActions.keySet().retainAll(results.unassigned());
+    Set<Integer> leadToPhaseTwo = preparesLeadingToPhaseTwo(exchanges);
     due.addAll(nodeActions.keySet());
     // How an announcement is divided depends on the actions of the votes.
     exchanges.sort(Comparator.comparing(exchange -> !exchange.phase().isVoting()));
@@ -120,7 +107,27 @@ final class PhaseActions {
         divide(exchange, news, outcome);
       }
     }
-    // No later action would show the boxes of the last votes.
+    addBurstsForLastVotes(exchanges);
+  }
+
+  /**
+   * The first events of the exchanges of prepares that are the last before their ballot's accept.
+   */
+  private Set<Integer> preparesLeadingToPhaseTwo(List<Exchange> exchanges) {
+    Map<Integer, Integer> lastPrepareByAccept = new HashMap<>();
+    for (Exchange exchange : exchanges) {
+      int accept = proposers.firstAccept(exchange.start());
+      if (exchange.phase() == Phase.PREPARE
+          && accept > exchange.start()
+          && isInSelectedStep(accept)) {
+        lastPrepareByAccept.put(accept, exchange.start());
+      }
+    }
+    return Set.copyOf(lastPrepareByAccept.values());
+  }
+
+  /** No later action would show the boxes of the votes that follow the last action. */
+  private void addBurstsForLastVotes(List<Exchange> exchanges) {
     int last =
         bursts.stream().mapToInt(this::end).reduce(due.isEmpty() ? -1 : due.last(), Math::max);
     for (Exchange exchange : exchanges) {
@@ -152,7 +159,7 @@ final class PhaseActions {
       int since = told == null ? -1 : Math.max(told, run.firstOfStep(burst.first) - 1);
       actions.add(
           new PhaseClaims(run, burst.exchange, since, end)
-              .action(burst.outcome, results.getOrDefault(start, List.of())));
+              .action(burst.outcome, results.of(burst.exchange)));
     }
     actions.removeIf(action -> action.claims().isEmpty());
     actions.addAll(nodeActions.values());
@@ -160,6 +167,7 @@ final class PhaseActions {
     return actions;
   }
 
+  /** The last event that a burst's action describes. */
   private int end(Burst burst) {
     Exchange exchange = burst.exchange;
     if (burst.last == burst.outcome && exchange.phase() == Phase.PREPARE) {
@@ -190,71 +198,13 @@ final class PhaseActions {
     return end;
   }
 
-  /**
-   * A peer that learns the value that it has just announced or received needs no separate action.
-   */
-  private void assignLearners(List<Exchange> exchanges) {
-    Map<LearnedDecision, NavigableMap<Integer, Exchange>> announcements = new HashMap<>();
-    NavigableSet<Integer> candidates = new TreeSet<>(nodeActions.keySet());
-    for (Exchange exchange : exchanges) {
-      for (Arrow message :
-          exchange.phase() == Phase.DECIDE ? exchange.messages() : List.<Arrow>of()) {
-        for (int index : new int[] {message.start(), Math.max(message.start(), message.end())}) {
-          LearnedDecision.at(run, index)
-              .ifPresent(decision ->
-                  announcements
-                      .computeIfAbsent(decision, any -> new TreeMap<>())
-                      .put(index, exchange));
-          if (Acceptors.of(run).learns(index) && selected.test(index)) {
-            candidates.add(index);
-          }
-        }
-      }
-    }
-    for (int index : candidates) {
-      LearnedDecision.at(run, index)
-          .map(announcements::get)
-          // A peer that passes a decision on has learned it from the message that it received.
-          .map(sources ->
-              sources.floorEntry(
-                  sources.containsKey(run.firstOfStep(index)) ? run.firstOfStep(index) : index))
-          .filter(source -> isPrompt(source.getKey(), index))
-          .ifPresent(source -> {
-            results.computeIfAbsent(source.getValue().start(), any -> new ArrayList<>()).add(index);
-            nodeActions.remove(index);
-          });
-    }
-  }
-
-  /** The peers whose min() rises to the same number are the outcome of a done message. */
-  private void assignRisesOfMin(Exchange exchange) {
-    List<Integer> rises = new ArrayList<>();
-    int min = -1;
-    for (Arrow message : exchange.messages()) {
-      if (!message.isHeard()) {
-        continue;
-      }
-      for (int index :
-          nodeActions.subMap(message.end(), run.lastOfStep(message.end()) + 1).keySet()) {
-        if (run.event(index) instanceof TraceEvent.MinIs result
-            && result.number() > 0
-            && (rises.isEmpty() || result.number() == min)) {
-          min = result.number();
-          rises.add(index);
-        }
-      }
-    }
-    rises.forEach(nodeActions::remove);
-    results.put(exchange.start(), rises);
-  }
-
   private boolean isPrompt(int earlier, int later) {
-    return run.time(later) - run.time(earlier) < MessageActions.LATE_MICROS;
+    return MessageActions.isPrompt(earlier, later, run);
   }
 
   /** The events of an exchange at which a peer votes or learns something, or a vote's way ends. */
   private NavigableSet<Integer> news(Exchange exchange) {
-    NavigableSet<Integer> news = new TreeSet<>(results.getOrDefault(exchange.start(), List.of()));
+    NavigableSet<Integer> news = new TreeSet<>(results.of(exchange));
     exchange.votes().stream()
         .filter(vote -> vote.arrival() >= 0)
         .forEach(vote -> news.add(votes.castAt(vote)));
@@ -306,6 +256,7 @@ final class PhaseActions {
         .orElse(-1);
   }
 
+  /** Divides the events of an exchange into bursts, and leaves out those that don't matter. */
   private void divide(Exchange exchange, NavigableSet<Integer> news, int outcome) {
     NavigableSet<Integer> events = new TreeSet<>(news);
     if (exchange.phase().isVoting() || news.isEmpty()) {

@@ -143,7 +143,7 @@ final class PhaseCaptions {
       case INFORMED ->
           "%s that %s is done up to instance %d"
               .formatted(subject(lanes, "hear"), sender, run.matter().instance(send));
-      case FORGOT -> new StepCaptions(run).describeRisesOfMin(claim.events());
+      case FORGOT -> new ChangeCaptions(run).describeRisesOfMin(claim.events());
     };
   }
 
@@ -374,7 +374,7 @@ final class PhaseCaptions {
   }
 
   private String label(@Nullable Object value) {
-    String text = new StepCaptions(run).formatValue(value);
+    String text = StepCaptions.formatValue(value, run);
     if (!Operations.of(run).encodedIn(value).isEmpty()) {
       return text;
     }
