@@ -142,9 +142,7 @@ final class BallotPages implements Pages {
     BallotAxis open = BallotAxis.open(events, gaps, page.firstEvent, carried, run);
     return open.width() <= BallotAxis.PAGE_WIDTH
         ? open.page()
-        : BallotAxis.within(
-                BallotAxis.PAGE_WIDTH, events, Set.of(), gaps, page.firstEvent, carried, run)
-            .page();
+        : BallotAxis.squeezed(events, gaps, page.firstEvent, carried, run).page();
   }
 
   private Page pageOf(int number) {

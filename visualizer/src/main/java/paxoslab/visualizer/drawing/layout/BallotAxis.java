@@ -47,6 +47,7 @@ public final class BallotAxis {
 
   private static final double MIN_LENGTH = 8 * COLUMN;
   private static final double MIN_SLIDE_WIDTH = 525;
+  private static final double SLIDE_WIDTH = 745;
   private static final double SPACING = 3;
   private static final double REQUEST_FLIGHT = 24;
   public static final double DIAMOND_RADIUS = 10;
@@ -78,7 +79,7 @@ public final class BallotAxis {
 
   private final Map<Integer, Set<Vote>> votesByColumn = new HashMap<>();
   private final Map<Vote, VoteBox> boxes = new LinkedHashMap<>();
-  private final Map<List<Integer>, Vote> firstAcceptanceByBallot = new HashMap<>();
+  private final Map<Ballot, Vote> firstAcceptanceByBallot = new HashMap<>();
   private final Map<Integer, RepeatedValue> repeatedValueByLane = new HashMap<>();
   private final List<Pause> pauses;
   private final NavigableMap<Integer, Double> positionByColumn = new TreeMap<>();
@@ -116,19 +117,37 @@ public final class BallotAxis {
     }
   }
 
+  /**
+   * What an axis has to place.
+   *
+   * @param marked the events that may get a number
+   * @param firstEvent the votes before this event have no box
+   * @param carried the votes among those that are repeated at the left edge
+   */
+  private record Contents(
+      BitSet events, Set<Integer> marked, List<Gap> gaps, int firstEvent, List<Vote> carried) {
+    static Contents ofDiagram(BitSet events, Set<Integer> marked, List<Gap> gaps) {
+      return new Contents(events, marked, gaps, /* firstEvent= */ 0, /* carried= */ List.of());
+    }
+
+    static Contents ofPage(BitSet events, List<Gap> gaps, int firstEvent, List<Vote> carried) {
+      return new Contents(events, /* marked= */ Set.of(), gaps, firstEvent, carried);
+    }
+  }
+
+  private record Ballot(int instance, int number) {}
+
   /** An acceptance whose value may be left out, and where its whole box would end. */
   private record RepeatedValue(Vote vote, VoteBox box, double right) {}
 
   /** Lays out a diagram that isn't divided into pages. */
   public static Axis of(BitSet events, Set<Integer> marked, List<Gap> gaps, Timeline run) {
-    BallotAxis layout =
-        within(slideWidth(run), events, marked, gaps, /* firstEvent= */ 0, List.of(), run);
+    Contents contents = Contents.ofDiagram(events, marked, gaps);
+    BallotAxis layout = roomiestWithin(slideWidth(run), contents, run);
     // A short diagram is stretched to the width of the lanes, but its labels aren't.
     double stretch = MIN_SLIDE_WIDTH / Math.max(MIN_LENGTH, layout.width());
     return layout.density == Density.ROOMY && stretch > 1
-        ? new BallotAxis(
-                events, marked, gaps, /* firstEvent= */ 0, List.of(), run, Density.ROOMY, stretch)
-            .whole()
+        ? new BallotAxis(contents, run, Density.ROOMY, stretch).whole()
         : layout.whole();
   }
 
@@ -136,50 +155,37 @@ public final class BallotAxis {
   public static Axis unlimited(BitSet events, Set<Integer> marked, Timeline run) {
     BallotAxis layout =
         new BallotAxis(
-            events,
-            marked,
-            List.of(),
-            /* firstEvent= */ 0,
-            List.of(),
-            run,
-            Density.ROOMY,
-            /* stretch= */ 1);
+            Contents.ofDiagram(events, marked, /* gaps= */ List.of()), run, Density.ROOMY);
     layout.placeSkippedTimes();
     return layout.whole().withLength(Math.max(1, layout.width() / COLUMN - 1));
   }
 
   /**
-   * The layout with which a replay's page is filled. Its arguments are those of {@link #within}.
-   */
-  public static BallotAxis open(
-      BitSet events, List<Gap> gaps, int firstEvent, List<Vote> carried, Timeline run) {
-    return new BallotAxis(
-        events, Set.of(), gaps, firstEvent, carried, run, Density.OPEN, /* stretch= */ 1);
-  }
-
-  /**
-   * The roomiest layout that fits a width, or else the tightest.
+   * The layout with which a replay's page is filled.
    *
    * @param firstEvent the votes before this event have no box
    * @param carried the votes among those that are repeated at the left edge
    */
-  public static BallotAxis within(
-      double width,
-      BitSet events,
-      Set<Integer> marked,
-      List<Gap> gaps,
-      int firstEvent,
-      List<Vote> carried,
-      Timeline run) {
+  public static BallotAxis open(
+      BitSet events, List<Gap> gaps, int firstEvent, List<Vote> carried, Timeline run) {
+    return new BallotAxis(Contents.ofPage(events, gaps, firstEvent, carried), run, Density.OPEN);
+  }
+
+  /** The layout of a page for which {@link #open} is too wide. It takes the same arguments. */
+  public static BallotAxis squeezed(
+      BitSet events, List<Gap> gaps, int firstEvent, List<Vote> carried, Timeline run) {
+    return roomiestWithin(PAGE_WIDTH, Contents.ofPage(events, gaps, firstEvent, carried), run);
+  }
+
+  /** The roomiest layout that fits a width, or else the tightest. */
+  private static BallotAxis roomiestWithin(double width, Contents contents, Timeline run) {
     for (Density density : List.of(Density.ROOMY, Density.FEWER_VALUES)) {
-      BallotAxis layout =
-          new BallotAxis(events, marked, gaps, firstEvent, carried, run, density, /* stretch= */ 1);
+      BallotAxis layout = new BallotAxis(contents, run, density);
       if (layout.width() <= width) {
         return layout;
       }
     }
-    return new BallotAxis(
-        events, marked, gaps, firstEvent, carried, run, Density.TIGHT, /* stretch= */ 1);
+    return new BallotAxis(contents, run, Density.TIGHT);
   }
 
   /** The label of a call, for which the axis leaves room on the lane before its symbol. */
@@ -201,32 +207,33 @@ public final class BallotAxis {
 
   /** The width of a proof's lanes on a slide. The contents of disks need a table beside them. */
   private static double slideWidth(Timeline run) {
-    return ReconstructedDisks.of(run).areUsed() ? MIN_SLIDE_WIDTH : 745;
+    return ReconstructedDisks.of(run).areUsed() ? MIN_SLIDE_WIDTH : SLIDE_WIDTH;
   }
 
-  private BallotAxis(
-      BitSet selected,
-      Set<Integer> marked,
-      List<Gap> gaps,
-      int firstEvent,
-      List<Vote> carried,
-      Timeline run,
-      Density density,
-      double stretch) {
+  private BallotAxis(Contents contents, Timeline run, Density density) {
+    this(contents, run, density, /* stretch= */ 1);
+  }
+
+  private BallotAxis(Contents contents, Timeline run, Density density, double stretch) {
     this.density = density;
     this.stretch = stretch;
     this.run = run;
-    this.events = (BitSet) selected.clone();
-    this.marked = marked;
-    this.namesInstances = Acceptors.of(run).manyInstances(selected);
-    selected.stream().forEach(index -> collectVotes(index, firstEvent));
-    carry(carried, firstEvent);
+    this.events = (BitSet) contents.events.clone();
+    this.marked = contents.marked;
+    this.namesInstances = Acceptors.of(run).manyInstances(contents.events);
+    contents.events.stream().forEach(index -> collectVotes(index, contents.firstEvent));
+    carry(contents.carried, contents.firstEvent);
     this.pauses =
         density == Density.OPEN
             ? Pause.onPage(events, run)
             : Pause.find(events, run, Pause.Detail.FEW).stream()
                 .filter(pause -> density != Density.TIGHT || pause.after() == run.size())
                 .toList();
+    placeSteps(contents.gaps);
+  }
+
+  /** Places the first drawn event of each step, from left to right. */
+  private void placeSteps(List<Gap> gaps) {
     Set<Integer> breaks = new HashSet<>();
     pauses.forEach(pause -> breaks.add(pause.after()));
     gaps.forEach(gap -> breaks.add(gap.after()));
@@ -243,16 +250,8 @@ public final class BallotAxis {
         position += SPACING;
       } else if (run.lane(index) < 0 || (previous >= 0 && run.lane(previous) < 0)) {
         position += FAULT_WIDTH;
-      } else if (previous >= 0 && run.time(index) - run.time(previous) >= Pause.LONG_MICROS) {
-        position = Math.max(position + REQUEST_FLIGHT, edge);
-      } else if (previous >= 0 && run.time(index) > run.time(previous)) {
-        // Each place on the ruler has one time, and so has the width of a crash's symbol.
-        boolean isApart =
-            run.time(index) - run.time(previous) >= Pause.MIN_MICROS
-                || IntStream.of(previous, index)
-                    .mapToObj(run::event)
-                    .anyMatch(Origins::isCrashOrRestart);
-        position += isApart ? FAULT_WIDTH : density.tick;
+      } else if (previous >= 0) {
+        leaveRoomForTime(previous, index);
       }
       if (previous >= 0
           && (run.time(index) > run.time(previous) || Origins.isCrashOrRestart(run.event(index)))) {
@@ -267,6 +266,21 @@ public final class BallotAxis {
     }
   }
 
+  private void leaveRoomForTime(int previous, int next) {
+    long elapsedMicros = run.time(next) - run.time(previous);
+    if (elapsedMicros >= Pause.LONG_MICROS) {
+      position = Math.max(position + REQUEST_FLIGHT, edge);
+    } else if (elapsedMicros > 0) {
+      // Each place on the ruler has one time, and so has the width of a crash's symbol.
+      boolean isApart =
+          elapsedMicros >= Pause.MIN_MICROS
+              || IntStream.of(previous, next)
+                  .mapToObj(run::event)
+                  .anyMatch(Origins::isCrashOrRestart);
+      position += isApart ? FAULT_WIDTH : density.tick;
+    }
+  }
+
   private void collectVotes(int index, int firstEvent) {
     for (Vote vote : Votes.of(run).boxesOf(index)) {
       if (vote.place() >= firstEvent && !Votes.of(run).repeatsMethodCall(vote)) {
@@ -278,6 +292,7 @@ public final class BallotAxis {
     }
   }
 
+  /** Repeats the boxes of earlier pages at the left edge. */
   private void carry(List<Vote> votes, int firstEvent) {
     Map<Integer, Double> rightByLane = new HashMap<>();
     Set<Integer> learners = new HashSet<>();
@@ -327,17 +342,7 @@ public final class BallotAxis {
       double flight = density.flight / (run.event(sent) instanceof TraceEvent.Send ? 1 : 2);
       position = Math.max(position, positionOf(sent) + flight);
     } else if (event instanceof TraceEvent.PeerCall call) {
-      // The calls of one instant line up.
-      for (int index = first;
-          index >= 0 && run.time(index) == call.t();
-          index = events.nextSetBit(index + 1)) {
-        if (run.event(index) instanceof TraceEvent.PeerCall other) {
-          position =
-              Math.max(
-                  position, freeFromByLane.getOrDefault(other.peer(), 0.0) + labelWidth(other));
-        }
-      }
-      endRepeatedValue(run.lane(first), position - labelWidth(call));
+      leaveRoomForLabels(call);
     }
     double radius = 0;
     for (int index = first; index <= run.lastOfStep(first); index++) {
@@ -364,6 +369,19 @@ public final class BallotAxis {
     positionByColumn.put(run.column(first), position);
     // A message in flight needs room for its arrow.
     edge = Math.max(edge, position + Math.max(after, COLUMN / 2));
+  }
+
+  /** The calls of one instant line up, so the first leaves room for the labels of all. */
+  private void leaveRoomForLabels(TraceEvent.PeerCall call) {
+    for (int index = call.id();
+        index >= 0 && run.time(index) == call.t();
+        index = events.nextSetBit(index + 1)) {
+      if (run.event(index) instanceof TraceEvent.PeerCall other) {
+        position =
+            Math.max(position, freeFromByLane.getOrDefault(other.peer(), 0.0) + labelWidth(other));
+      }
+    }
+    endRepeatedValue(call.peer(), position - labelWidth(call));
   }
 
   private double labelWidth(TraceEvent.PeerCall call) {
@@ -422,10 +440,12 @@ public final class BallotAxis {
     return after;
   }
 
+  /** The room for the frame around a vote that helps to choose a value. */
   private double frame(Vote vote) {
     return Votes.of(run).hasChosen(vote, run.size()) && !vote.isCopy() ? SPACING : 0;
   }
 
+  /** Shows the value in a lane's last box after all, if it ends before {@code limit}. */
   private void endRepeatedValue(int lane, double limit) {
     RepeatedValue value = repeatedValueByLane.remove(lane);
     if (value != null && value.right <= limit) {
@@ -441,7 +461,7 @@ public final class BallotAxis {
         && vote.kind() == Vote.Kind.REPLIED
         && !vote.equals(
             firstAcceptanceByBallot.computeIfAbsent(
-                List.of(vote.instance(), vote.ballot()), any -> vote))
+                new Ballot(vote.instance(), vote.ballot()), any -> vote))
         && Votes.of(run).inPhase(vote.instance(), vote.ballot(), Phase.ACCEPT).stream()
             .allMatch(other -> Objects.equals(other.value(), vote.value()));
   }

@@ -57,8 +57,8 @@ final class ShardScanner {
   /** The handovers that were sent to their next owner, which hasn't accepted them yet. */
   private final Map<Handover, Offer> pendingOffers = new LinkedHashMap<>();
 
-  /** Pairs of a shard and the {@link Handover#numbers} of a move, to recognize duplicates. */
-  private final Set<List<Object>> completedMoves = new HashSet<>();
+  /** The moves so far, to recognize duplicates. */
+  private final Set<MoveKey> completedMoves = new HashSet<>();
 
   // The results.
   final List<Move> moves = new ArrayList<>();
@@ -74,6 +74,25 @@ final class ShardScanner {
    * @param request the request, which describes the move in either case
    */
   private record Offer(int index, @Nullable Value payload, LabRequest request) {}
+
+  /**
+   * A request that appears to write. A lab doesn't declare its writes, so this is a guess: any
+   * request with an operation id and at least two strings counts.
+   *
+   * @param object the first string
+   * @param argument the last string: the new value or, in a swap, the other object
+   */
+  private record PresumedWrite(RequestedOperation.Id id, String object, String argument) {
+    static Optional<PresumedWrite> in(LabRequest request) {
+      List<String> strings = Records.stringFields(request.body());
+      return RequestedOperation.id(request.body())
+          .filter(_ -> strings.size() >= 2)
+          .map(id -> new PresumedWrite(id, strings.getFirst(), strings.getLast()));
+    }
+  }
+
+  /** A shard's move, which its {@link Handover#numbers} distinguish from its other moves. */
+  private record MoveKey(int shard, List<Value> numbers) {}
 
   /** Scans the whole run. */
   ShardScanner(Timeline timeline, Parts declaration, ViolationObjects violationObjects) {
@@ -107,7 +126,9 @@ final class ShardScanner {
           && timeline.matter().requestMessage(i) instanceof LabRequest request) {
         if (Replies.isOk(reply.msg())) {
           recordIfHandover(i, reply, request);
-          recordIfWrite(i, reply, request);
+          PresumedWrite.in(request)
+              .filter(write -> trackedObjects.contains(write.object()))
+              .ifPresent(write -> recordWrite(reply, write));
         } else if (stalls) {
           recordIfWait(i, reply, request);
         }
@@ -145,7 +166,7 @@ final class ShardScanner {
     for (int shard : handover.shards()) {
       // A group can't receive a shard that it already owns, except from itself.
       boolean canMove = shard < ownerByShard.length && (ownerByShard[shard] != to || from == to);
-      if (canMove && completedMoves.add(List.of(shard, handover.numbers()))) {
+      if (canMove && completedMoves.add(new MoveKey(shard, handover.numbers()))) {
         moved.add(shard);
       }
     }
@@ -175,55 +196,59 @@ final class ShardScanner {
     moved.forEach(shard -> ownerByShard[shard] = to);
   }
 
-  /**
-   * Records the effect of an acknowledged write. A write is a request with an operation id and at
-   * least two strings. The first names the object, and the last is the new value or, in a swap, the
-   * other object.
-   */
-  private void recordIfWrite(int index, TraceEvent.Reply reply, LabRequest request) {
-    RequestedOperation.Id id = RequestedOperation.id(request.body()).orElse(null);
-    List<String> strings = Records.stringFields(request.body());
-    if (id == null || strings.size() < 2 || !trackedObjects.contains(strings.get(0))) {
+  /** Records the effect of an acknowledged write, unless the reply only answers a retry. */
+  private void recordWrite(TraceEvent.Reply reply, PresumedWrite write) {
+    TimelineOperation operation =
+        Operations.of(timeline).at(reply.id()).or(() -> unfinishedSwap(reply, write)).orElse(null);
+    if (operation == null) {
       return;
-    }
-    String object = strings.get(0);
-    String argument = strings.getLast();
-    TimelineOperation operation = Operations.of(timeline).at(index).orElse(null);
-    boolean comesFromGroup = groupOf(reply.to()) >= 0;
-    if (operation == null
-        && comesFromGroup
-        && violationObjects.all().contains(object)
-        && isReadLater(object, argument, index)) {
-      // A swap between two groups never completed, but the read proves that this group wrote its
-      // half.
-      operation =
-          Operations.of(timeline).withId(id).filter(TimelineOperation::isPending).orElse(null);
     }
     int group = groupOf(reply.from());
-    boolean isRepeat = effects.stream().anyMatch(effect -> effect.id().equals(id));
-    boolean isRepeatInGroup =
-        effects.stream().anyMatch(effect -> effect.id().equals(id) && effect.group() == group);
-    // A retry gets another reply. It counts again only in another group, and if a violation says
-    // so.
-    if (operation == null
-        || isRepeatInGroup
-        || (isRepeat && !ViolationObjects.isRepeated(operation, timeline))) {
-      return;
+    List<Effect> earlier =
+        effects.stream().filter(effect -> effect.id().equals(write.id())).toList();
+    boolean isRepeat = !earlier.isEmpty();
+    // A retry counts again only in another group, and if a violation says so.
+    boolean isInNewGroup = earlier.stream().noneMatch(effect -> effect.group() == group);
+    if (!isRepeat || (isInNewGroup && ViolationObjects.isRepeated(operation, timeline))) {
+      apply(write, operation, reply, isRepeat);
     }
+  }
+
+  /**
+   * A swap between two groups that never completed, although a read proves that this group wrote
+   * its half.
+   */
+  private Optional<TimelineOperation> unfinishedSwap(TraceEvent.Reply reply, PresumedWrite write) {
+    boolean isProved =
+        groupOf(reply.to()) >= 0
+            && violationObjects.all().contains(write.object())
+            && isReadLater(write.object(), write.argument(), reply.id());
+    return isProved
+        ? Operations.of(timeline).withId(write.id()).filter(TimelineOperation::isPending)
+        : Optional.empty();
+  }
+
+  /** Computes the values that a correct store has after a write. */
+  private void apply(
+      PresumedWrite write, TimelineOperation operation, TraceEvent.Reply reply, boolean isRepeat) {
+    String object = write.object();
+    String argument = write.argument();
     String oldValue = valueByObject.getOrDefault(object, "");
-    boolean isAppend = new SerialReplay(timeline).accumulates(operation);
     boolean isSwap = !argument.equals(object) && operation.objects().contains(argument);
     String newValue;
     if (isSwap) {
       newValue = valueByObject.getOrDefault(argument, "");
       valueByObject.put(argument, oldValue);
       int otherGroup = ownerByShard[declaration.of().applyAsInt(argument)];
-      effects.add(new Effect(operation, id, argument, otherGroup, index, oldValue, isRepeat));
+      effects.add(
+          new Effect(operation, write.id(), argument, otherGroup, reply.id(), oldValue, isRepeat));
     } else {
-      newValue = isAppend ? oldValue + argument : argument;
+      newValue = new SerialReplay(timeline).accumulates(operation) ? oldValue + argument : argument;
     }
     valueByObject.put(object, newValue);
-    effects.add(new Effect(operation, id, object, group, index, newValue, isRepeat));
+    effects.add(
+        new Effect(
+            operation, write.id(), object, groupOf(reply.from()), reply.id(), newValue, isRepeat));
   }
 
   /** True if a client reads this value from the object after the given event. */
