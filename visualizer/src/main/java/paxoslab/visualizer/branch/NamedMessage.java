@@ -2,9 +2,7 @@ package paxoslab.visualizer.branch;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
@@ -12,35 +10,39 @@ import paxoslab.visualizer.playback.Timeline;
 /**
  * A message that a lecture's note offers for a what-if.
  *
- * @param note the index of the note's event
+ * @param note the event that has the note
  * @param message the message with its fates, as of the last event after which they can be chosen
  */
 public record NamedMessage(int note, InFlightMessage message) {
   /** The messages in the order of their notes, without those that have no other fate. */
   public static List<NamedMessage> allIn(Timeline lecture, Branch original) {
     List<NamedMessage> named = new ArrayList<>();
-    eventIdsByNote(lecture)
-        .forEach((note, eventId) ->
-            findMessage(eventId, original)
-                .ifPresent(message -> named.add(new NamedMessage(note, message))));
+    for (Mention mention : mentionsIn(lecture)) {
+      findMessage(mention.event(), original)
+          .ifPresent(message -> named.add(new NamedMessage(mention.note(), message)));
+    }
     return named;
   }
 
   /**
-   * Maps the event index of each note that offers a what-if to the event id by which the note names
-   * its message.
+   * A note's {@code whatIf}, which may or may not name a message.
+   *
+   * @param note the event that has the note
+   * @param event the event by which the note names its message
    */
-  public static Map<Integer, Integer> eventIdsByNote(Timeline lecture) {
-    Map<Integer, Integer> events = new TreeMap<>();
+  public record Mention(int note, int event) {}
+
+  /** The what-ifs that a lecture's notes ask for, in the order of the notes. */
+  public static List<Mention> mentionsIn(Timeline lecture) {
+    List<Mention> mentions = new ArrayList<>();
     LectureStops.of(lecture)
         .withBookmarks()
-        .forEach((index, note) -> {
-          Integer eventId = note.whatIf();
-          if (eventId != null) {
-            events.put(index, eventId);
+        .forEach((event, note) -> {
+          if (note.whatIf() != null) {
+            mentions.add(new Mention(event, note.whatIf()));
           }
         });
-    return events;
+    return mentions;
   }
 
   /** The message that is sent, delivered or dropped at the event with an id. */

@@ -38,7 +38,7 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
   private static final String CHECKSUM_PARAMETER = "whatIfOf";
 
   public static RecordedWhatIfs of(Timeline lecture) {
-    return NamedMessage.eventIdsByNote(lecture).isEmpty()
+    return NamedMessage.mentionsIn(lecture).isEmpty()
         ? new RecordedWhatIfs(Optional.empty(), List.of())
         : lecture.cached(RecordedWhatIfs.class, () -> read(lecture));
   }
@@ -48,7 +48,8 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
     List<InFlightMessage> offered = new ArrayList<>();
     Map<Map<String, Long>, Trace> tracesByChoices = new HashMap<>();
     List<String> problems = new ArrayList<>();
-    for (int eventId : NamedMessage.eventIdsByNote(lecture).values()) {
+    for (NamedMessage.Mention mention : NamedMessage.mentionsIn(lecture)) {
+      int eventId = mention.event();
       String subject = "%s: \"whatIf\": %d in its notes ".formatted(traceFile(lecture), eventId);
       InFlightMessage message = NamedMessage.findMessage(eventId, original).orElse(null);
       if (message == null) {

@@ -31,7 +31,7 @@ public record RunSummary(
     String title,
     String verdict,
     Ending ending,
-    List<ProofPoint> steps,
+    List<ProofPoint.Numbered> steps,
     Set<Integer> buggyEvents,
     int goalIndex) {
   static final int NO_EVENT = -1;
@@ -70,11 +70,11 @@ public record RunSummary(
     return StringUtils.uncapitalize(verdict);
   }
 
-  private static List<ProofPoint> numbered(Map<Integer, String> captions) {
-    List<ProofPoint> steps = new ArrayList<>();
+  private static List<ProofPoint.Numbered> numbered(Map<Integer, String> captions) {
+    List<ProofPoint.Numbered> steps = new ArrayList<>();
     for (Map.Entry<Integer, String> entry : new TreeMap<>(captions).entrySet()) {
       String caption = Wording.asHeadline(entry.getValue());
-      steps.add(new ProofPoint(steps.size() + 1, entry.getKey(), caption));
+      steps.add(new ProofPoint.Numbered(steps.size() + 1, entry.getKey(), caption));
     }
     return steps;
   }
@@ -103,8 +103,8 @@ public record RunSummary(
 
   /** A copy with an extra last step, whose event isn't drawn. */
   RunSummary withLastStep(String caption) {
-    List<ProofPoint> all = new ArrayList<>(steps);
-    all.add(new ProofPoint(steps.size() + 1, NO_EVENT, caption));
+    List<ProofPoint.Numbered> all = new ArrayList<>(steps);
+    all.add(new ProofPoint.Numbered(steps.size() + 1, NO_EVENT, caption));
     return new RunSummary(title, verdict, ending, all, buggyEvents, goalIndex);
   }
 
@@ -127,7 +127,7 @@ public record RunSummary(
     steps.stream()
         .filter(step -> step.index() >= divergence)
         .forEach(step -> captions.put(step.index(), step.caption()));
-    for (ProofPoint step : other.steps) {
+    for (ProofPoint.Numbered step : other.steps) {
       if (step.index() < divergence) {
         String caption =
             isLecture ? step.caption() : Sentence.of(new Captions(run).at(step.index())).text();

@@ -149,8 +149,7 @@ public final class TwoClusters {
   private TreeMap<Integer, String> proofCaptions(Branch run) {
     TreeMap<Integer, String> steps = new TreeMap<>();
     violationOfDisabledRule(run).stream()
-        .flatMap(finding -> ProofPoint.listFor(finding, run.timeline()).stream())
-        .filter(step -> step.number() > 0) // Number 0 marks a reason that isn't a step of the run.
+        .flatMap(finding -> ProofPoint.stepsOf(finding, run.timeline()).stream())
         .forEach(step -> steps.put(step.index(), step.caption()));
     return steps;
   }

@@ -54,8 +54,7 @@ final class ColumnHeaders extends DiagramPainter {
         theme.ground());
     drawNames(tableHeight - page.px(8));
     Font font = plainFont(14);
-    boolean lanesAreReplicaGroups = view.rows() != null;
-    for (int lane : lanesAreReplicaGroups ? List.<Integer>of() : view.lanes()) {
+    for (int lane : view.hasGroupBoxes() ? List.<Integer>of() : view.lanes()) {
       String status = status(lane);
       if (status != null) {
         Point centre = new Point(view.y(lane), tableHeight + page.px(31));

@@ -196,7 +196,7 @@ final class CutMarks extends DiagramPainter {
   }
 
   private boolean hasTints(Cut cut) {
-    return cut.groups().size() > 1 && view.rows() == null && !splitsLane(cut);
+    return cut.groups().size() > 1 && !view.hasGroupBoxes() && !splitsLane(cut);
   }
 
   /** Gives each side that is cut off its own tint, because a wall looks like one more lane. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.layout.GroupRows;
+import paxoslab.visualizer.drawing.layout.LaneLayout;
 import paxoslab.visualizer.drawing.layout.Viewport;
 import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.playback.Arrow;
@@ -36,8 +37,11 @@ record DiagramDescription(Plan plan) {
     sentences.add(
         "A diagram over time of "
             + Phrases.joinWithAnd(view.lanes().stream().map(view::name).toList()));
-    GroupRows groups = view.rows();
-    sentences.addAll(groups == null ? describeServers() : describeShards(groups.shardHistory()));
+    sentences.addAll(
+        switch (view.layout()) {
+          case LaneLayout.Even _ -> describeServers();
+          case GroupRows groups -> describeShards(groups.shardHistory());
+        });
     Cut.after(plan.present(), run).forEach(cut -> sentences.add(cut.words(run, any -> true)));
     sentences.addAll(
         latest(

@@ -70,7 +70,7 @@ public final class DiagramLayout {
 
   /** The middle of a lane; empty if the lane is left out, or shares the row of its group. */
   public OptionalDouble y(int lane) {
-    boolean grouped = view.rows() != null && !view.timeline().isClient(lane);
+    boolean grouped = view.hasGroupBoxes() && !view.timeline().isClient(lane);
     return view.isFolded(lane) || grouped
         ? OptionalDouble.empty()
         : OptionalDouble.of(view.y(lane));

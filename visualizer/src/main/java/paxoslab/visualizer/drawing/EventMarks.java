@@ -84,7 +84,7 @@ final class EventMarks extends DiagramPainter {
       boolean placed = !later || content instanceof Content.Lecture;
       if (lane >= 0 && placed && !view.isFolded(lane)) {
         // What a group does is seen at its parts.
-        if (!later && (view.rows() == null || timeline.isClient(lane))) {
+        if (!later && (!view.hasGroupBoxes() || timeline.isClient(lane))) {
           curtain.drawFrom(i, () -> drawPoint(i, timeline.event(i), view.at(i, lane)));
         }
         TraceEvent event = timeline.event(i);

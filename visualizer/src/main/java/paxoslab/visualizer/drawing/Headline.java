@@ -113,12 +113,15 @@ final class Headline extends DiagramPainter {
    * and gets its own row.
    */
   private static List<List<ProofPoint>> rows(List<ProofPoint> boxes) {
-    List<ProofPoint> numbered = boxes.stream().filter(box -> box.number() > 0).toList();
+    List<ProofPoint> numbered =
+        boxes.stream().filter(ProofPoint.Numbered.class::isInstance).toList();
     double count = numbered.size();
     int perRow = (int) Math.ceil(count / Math.ceil(count / MAX_BOXES_PER_ROW));
     List<List<ProofPoint>> rows = new ArrayList<>();
     numbered.stream().gather(Gatherers.windowFixed(Math.max(1, perRow))).forEach(rows::add);
-    boxes.stream().filter(box -> box.number() == 0).forEach(reason -> rows.add(List.of(reason)));
+    boxes.stream()
+        .filter(ProofPoint.Reason.class::isInstance)
+        .forEach(reason -> rows.add(List.of(reason)));
     return rows;
   }
 
@@ -146,6 +149,16 @@ final class Headline extends DiagramPainter {
     return bounds;
   }
 
+  private int discInk(ProofPoint step) {
+    boolean isPartOfBug =
+        curtain.isOpen()
+            && shownViolation()
+                .filter(
+                    violation -> ProofPoint.wrongStepFilter(violation, timeline).test(step.index()))
+                .isPresent();
+    return isPartOfBug ? theme.violation() : theme.text();
+  }
+
   private void drawBox(Slide slide, int position, Box box) {
     ProofPoint point = slide.boxes().get(position);
     double middle = box.y() + box.height() / 2;
@@ -155,19 +168,17 @@ final class Headline extends DiagramPainter {
 
     Font font = header.font(BOX_FONT_SIZE, /* bold= */ false);
     Point numberCentre = new Point(box.x() + header.px(PADDING + DISC_RADIUS), middle);
-    if (slide.kind() != Slide.Kind.STATEMENT) {
-      header.centred(numberCentre, point.number() + ".", font, theme.second());
-    } else if (point.number() > 0) {
-      boolean isPartOfBug =
-          curtain.isOpen()
-              && shownViolation()
-                  .filter(violation ->
-                      ProofPoint.wrongStepFilter(violation, timeline).test(point.index()))
-                  .isPresent();
-      int discInk = isPartOfBug ? theme.violation() : theme.text();
-      header.disc(numberCentre, String.valueOf(point.number()), DISC_RADIUS, discInk);
+    double indent = PADDING;
+    if (point instanceof ProofPoint.Numbered numbered) {
+      indent = 2 * (DISC_RADIUS + PADDING);
+      if (slide.kind() == Slide.Kind.STATEMENT) {
+        header.disc(
+            numberCentre, String.valueOf(numbered.number()), DISC_RADIUS, discInk(numbered));
+      } else {
+        header.centred(numberCentre, numbered.number() + ".", font, theme.second());
+      }
     }
-    double left = box.x() + header.px(point.number() > 0 ? 2 * (DISC_RADIUS + PADDING) : PADDING);
+    double left = box.x() + header.px(indent);
     List<String> lines = wrapCaption(header, point.caption(), box.width());
     double baseline = middle - header.px(LINE_HEIGHT) * (lines.size() / 2.0 - 0.75);
     for (String line : lines) {

@@ -194,7 +194,7 @@ final class LaneHeaders extends DiagramPainter {
   private void drawRow(int lane, double baseline, double fontSize) {
     double left = sketch.px(DiagramSizes.LEFT_MARGIN);
     double room = (showsState(lane) ? cellsLeft : width) - left - sketch.px(4);
-    boolean isMuted = isDown(lane) && !view.isGroupLane(lane) && view.rows() == null;
+    boolean isMuted = isDown(lane) && !view.isGroupLane(lane) && !view.hasGroupBoxes();
     Font font = new Font(fontSize, /* bold= */ true);
     sketch.fitted(
         left, baseline, room, view.name(lane), font, isMuted ? theme.muted() : theme.text());
@@ -291,8 +291,7 @@ final class LaneHeaders extends DiagramPainter {
     boolean crashed = isDown(lane);
     double left = sketch.px(DiagramSizes.LEFT_MARGIN);
     Font font = plainFont(14);
-    boolean lanesAreReplicaGroups = view.rows() != null;
-    Group group = lanesAreReplicaGroups ? timeline.group(lane).orElse(null) : null;
+    Group group = view.hasGroupBoxes() ? timeline.group(lane).orElse(null) : null;
     // A subtitle must not touch the heading of the row of values below the lanes.
     boolean hasValueRow = plan.hasObject();
     boolean crowded = hasValueRow && view.laneHeight() < sketch.px(MIN_LANE_HEIGHT_ABOVE_VALUE_ROW);

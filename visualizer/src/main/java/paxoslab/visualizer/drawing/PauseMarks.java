@@ -96,7 +96,7 @@ final class PauseMarks extends DiagramPainter {
     if (shownViolation().isPresent()
         && plan.hasBars()
         && !plan.hidesFuture()
-        && view.rows() == null) {
+        && !view.hasGroupBoxes()) {
       view.lanes().stream().filter(this::seemsSilent).forEach(this::labelSilentLane);
     }
   }
@@ -212,7 +212,7 @@ final class PauseMarks extends DiagramPainter {
 
   /** On a client's lane, the slashes would strike through a bar and its text. */
   private boolean hasBreaks(int lane) {
-    return !plan.hasBars() || !timeline.isClient(lane) || view.rows() != null;
+    return !plan.hasBars() || !timeline.isClient(lane) || view.hasGroupBoxes();
   }
 
   private Box laneGap(double middle, int lane) {

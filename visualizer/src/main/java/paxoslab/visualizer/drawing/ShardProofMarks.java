@@ -149,8 +149,7 @@ final class ShardProofMarks extends DiagramPainter {
 
   /** Writes a label below the edge of an object's band. */
   static void labelBelow(Plan plan, Point edge, String text, Font font, int ink) {
-    GroupRows rows = plan.view().rows();
-    if (rows != null && plan.sketch().isDown()) {
+    if (plan.view().layout() instanceof GroupRows rows && plan.sketch().isDown()) {
       // Time runs down, so there is room only across the bands.
       Font small = plan.sketch().font(14, /* bold= */ true);
       double half = plan.sketch().width(text, small) / 2;

@@ -46,7 +46,7 @@ record WhatIfRecorder(SandboxPolicy sandbox, Consumer<String> onError) {
    */
   boolean record(Path file, Path source) throws IOException {
     Timeline lecture = open(file);
-    if (NamedMessage.eventIdsByNote(lecture).isEmpty()) {
+    if (NamedMessage.mentionsIn(lecture).isEmpty()) {
       return false;
     }
     Labs.tryLoadForDisplay(lecture.trace().header(), sandbox.root());

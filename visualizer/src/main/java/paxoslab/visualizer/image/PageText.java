@@ -49,33 +49,42 @@ final class PageText {
    * each choice, and an answer marks those choices as right or wrong.
    */
   static String pointsOrChoices(Slide slide, Timeline run) {
+    return switch (slide.kind()) {
+      case STATEMENT -> points(slide, run);
+      case QUESTION ->
+          slide.numberedBoxes().stream().map(PageText::openChoice).collect(Collectors.joining());
+      case ANSWER ->
+          slide.numberedBoxes().stream()
+              .map(choice -> revealedChoice(slide, choice))
+              .collect(Collectors.joining());
+    };
+  }
+
+  private static String points(Slide slide, Timeline run) {
     Finding violation = slide.violation();
     StringBuilder html = new StringBuilder();
     for (ProofPoint box : slide.boxes()) {
       html.append(
-          switch (slide.kind()) {
-            case STATEMENT ->
-                point(
-                    box,
-                    violation != null
-                        && ProofPoint.wrongStepFilter(violation, run).test(box.index()));
-            case QUESTION ->
-                "<button><kbd>%d</kbd> %s</button>".formatted(box.number(), escape(box.caption()));
-            case ANSWER -> revealedChoice(slide, box);
-          });
+          point(
+              box,
+              violation != null && ProofPoint.wrongStepFilter(violation, run).test(box.index())));
     }
-    if (slide.kind() != Slide.Kind.STATEMENT || html.isEmpty()) {
-      return html.toString();
-    }
-    return "<ol class=\"points\">" + html + "</ol>";
+    return html.isEmpty() ? "" : "<ol class=\"points\">" + html + "</ol>";
+  }
+
+  private static String openChoice(ProofPoint.Numbered choice) {
+    return "<button><kbd>%d</kbd> %s</button>".formatted(choice.number(), escape(choice.caption()));
   }
 
   private static String point(ProofPoint point, boolean wrong) {
-    String disc = point.number() > 0 ? "<i class=\"disc\">" + point.number() + "</i> " : "";
+    String disc =
+        point instanceof ProofPoint.Numbered step
+            ? "<i class=\"disc\">" + step.number() + "</i> "
+            : "";
     return (wrong ? "<li class=\"violation\">" : "<li>") + disc + escape(point.caption()) + "</li>";
   }
 
-  private static String revealedChoice(Slide slide, ProofPoint choice) {
+  private static String revealedChoice(Slide slide, ProofPoint.Numbered choice) {
     boolean right = slide.correctChoice() == choice.number();
     String verdict = right ? "<b>Right:</b> " : "<b>Wrong:</b> ";
     return "<p class=\"choice%s\"><span>%s%s</span>%s</p>"

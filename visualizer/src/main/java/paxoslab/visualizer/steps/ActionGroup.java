@@ -18,7 +18,7 @@ import paxoslab.visualizer.playback.narration.ProofPoint;
  *
  * @param evidence the steps of the violation's proof that happen here
  */
-record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
+record ActionGroup(List<Action> actions, List<ProofPoint.Numbered> evidence) {
   private static final int MAX_ACTIONS = 4;
 
   /** Joins the consecutive actions that one sentence can describe. */
@@ -137,7 +137,7 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
   /** The event after which the step has happened. */
   int index() {
     int index = last().index();
-    for (ProofPoint point : evidence) {
+    for (ProofPoint.Numbered point : evidence) {
       index = Math.max(index, point.index());
     }
     return index;
@@ -152,7 +152,7 @@ record ActionGroup(List<Action> actions, List<ProofPoint> evidence) {
     return actions.stream().map(Action::layer).reduce(numbered, Layer::and);
   }
 
-  ActionGroup withEvidence(ProofPoint point) {
+  ActionGroup withEvidence(ProofPoint.Numbered point) {
     return new ActionGroup(actions, Stream.concat(evidence.stream(), Stream.of(point)).toList());
   }
 }

@@ -48,7 +48,7 @@ final class FailureStory {
   private final int violationIndex;
 
   /** The proof points, by column. */
-  private final Map<Integer, ProofPoint> proofPoints = new HashMap<>();
+  private final Map<Integer, ProofPoint.Numbered> proofPoints = new HashMap<>();
 
   private final List<ActionGroup> steps = new ArrayList<>();
 
@@ -62,11 +62,8 @@ final class FailureStory {
     this.drawnEvents = contents.events();
     this.arrows = contents.arrows();
     this.gaps = contents.gaps();
-    for (ProofPoint point : ProofPoint.listFor(violation, run)) {
-      // A point with number 0 is only an explanation, and has no step.
-      if (point.number() > 0) {
-        proofPoints.put(run.column(point.index()), point);
-      }
+    for (ProofPoint.Numbered point : ProofPoint.stepsOf(violation, run)) {
+      proofPoints.put(run.column(point.index()), point);
     }
     if (run.isPaxosAlone()) {
       addPhases();
@@ -78,7 +75,7 @@ final class FailureStory {
   /** Gives each phase of Paxos one step, and each proof point to the first step that reaches it. */
   private void addPhases() {
     drawnEvents.stream().forEach(this::addNodeEvent);
-    List<ProofPoint> points =
+    List<ProofPoint.Numbered> points =
         proofPoints.values().stream().sorted(Comparator.comparingInt(ProofPoint::index)).toList();
     Set<Integer> evidence = points.stream().map(ProofPoint::index).collect(Collectors.toSet());
     pendingActions.removeIf(action ->
@@ -93,7 +90,7 @@ final class FailureStory {
                 evidence,
                 /* omitsFutileResends= */ false)
             .actions();
-    for (ProofPoint point : points) {
+    for (ProofPoint.Numbered point : points) {
       if (actions.stream()
           .noneMatch(action ->
               action.index() >= point.index()
@@ -121,7 +118,7 @@ final class FailureStory {
       arrows.stream().filter(arrow -> arrow.end() == index).forEach(this::addArrivalOrLoss);
       addNodeEvent(index);
       arrows.stream().filter(arrow -> arrow.start() == index).forEach(this::addDeparture);
-      ProofPoint point = proofPoints.get(run.column(index));
+      ProofPoint.Numbered point = proofPoints.get(run.column(index));
       // Add a proof point after the last drawn event of its column.
       if (point != null && drawnEvents.previousSetBit(run.lastOfStep(index)) == index) {
         addProofPoint(point);
@@ -256,7 +253,7 @@ final class FailureStory {
    * Turns the pending actions into steps, and attaches a proof point to the first step that reaches
    * it.
    */
-  private void addProofPoint(ProofPoint point) {
+  private void addProofPoint(ProofPoint.Numbered point) {
     int index = point.index();
     if (pendingActions.stream().noneMatch(action -> action.index() >= index)) {
       pendingActions.add(Action.at(Action.Kind.EVENT, index, run));

@@ -169,13 +169,13 @@ final class ReplaySteps implements Steps {
   }
 
   /** At a client's call, a proof sums up the whole operation, which the verdict may tell. */
-  private ProofPoint withoutHindsight(ProofPoint point) {
+  private ProofPoint withoutHindsight(ProofPoint.Numbered point) {
     return Operations.of(run)
         .at(point.index())
         .filter(operation -> operation.call() == point.index())
         .map(operation ->
             run.laneName(operation.client()) + " calls " + operation.text(Wording.LABEL_VALUE))
-        .map(call -> new ProofPoint(point.number(), point.index(), call))
+        .map(call -> new ProofPoint.Numbered(point.number(), point.index(), call))
         .orElse(point);
   }
 

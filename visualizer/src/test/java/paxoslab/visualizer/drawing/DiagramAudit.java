@@ -161,7 +161,7 @@ final class DiagramAudit {
     }
     int request = event instanceof TraceEvent.Reply ? facts.request(sent) : -1;
     // A diagram of groups has a client's bar in place of its requests.
-    if (request >= 0 && view.shows(sent) && view.rows() == null) {
+    if (request >= 0 && view.shows(sent) && !view.hasGroupBoxes()) {
       boolean drawn = layout.routes().stream().anyMatch(other -> other.arrow().start() == request);
       require(
           drawn
@@ -202,11 +202,10 @@ final class DiagramAudit {
   /** On the server's lane, or on the lower edge of its group's box. */
   private Point placeOfCrash(int index) {
     int server = run.event(index).peer();
-    GroupRows rows = view.rows();
     int group = ShardHistory.of(run).map(parts -> parts.groupOf(server)).orElse(-1);
-    return rows == null || group < 0
-        ? view.at(index, server)
-        : new Point(view.x(index), rows.box(group).bottom());
+    return view.layout() instanceof GroupRows rows && group >= 0
+        ? new Point(view.x(index), rows.box(group).bottom())
+        : view.at(index, server);
   }
 
   private boolean isDropped(Route route, Why... reasons) {
@@ -264,7 +263,7 @@ final class DiagramAudit {
     if (at.x() < layout.left() - SAME
         && at.y() > view.area().y()
         && at.y() < view.area().bottom()
-        && view.rows() == null) {
+        && !view.hasGroupBoxes()) {
       // Further lines stand below their lane.
       int node =
           view.lanes().stream()
@@ -489,8 +488,8 @@ final class DiagramAudit {
   /** Checks that the diagram shows the steps of a proof, and the calls that their words name. */
   Set<String> ofCards(List<ProofPoint> cards) {
     for (ProofPoint card : cards) {
-      if (card.number() > 0) {
-        String number = String.valueOf(card.number());
+      if (card instanceof ProofPoint.Numbered step) {
+        String number = String.valueOf(step.number());
         boolean drawn =
             marks(Mark.Words.class)
                 .anyMatch(words ->

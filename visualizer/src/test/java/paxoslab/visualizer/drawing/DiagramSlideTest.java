@@ -109,7 +109,7 @@ class DiagramSlideTest {
 
   /** Groups show no messages but a shard's move, whose label is beside its arrival. */
   private static boolean isLabelledMove(Arrow arrow, DiagramLayout slide) {
-    GroupRows rows = slide.view().rows();
+    GroupRows rows = (GroupRows) slide.view().layout();
     for (var move : rows.shardHistory().moves()) {
       if (arrow.start() == move.leaves() || arrow.start() == move.arrives()) {
         Box group = rows.box(move.to());
@@ -125,7 +125,7 @@ class DiagramSlideTest {
 
   /** The messages of a broadcast share one label. */
   private static boolean isLabelled(Arrow arrow, DiagramLayout slide, Timeline run) {
-    if (slide.view().rows() != null) {
+    if (slide.view().hasGroupBoxes()) {
       return isLabelledMove(arrow, slide);
     }
     for (Route route : slide.routes()) {

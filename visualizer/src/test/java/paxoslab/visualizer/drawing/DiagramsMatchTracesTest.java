@@ -127,8 +127,7 @@ class DiagramsMatchTracesTest {
     Timeline run = new Timeline(b.build());
 
     assertThat(ProofPoint.listFor(run.trace().findings().get(0), run))
-        .extracting(ProofPoint::number)
-        .containsExactly(1, 0);
+        .hasExactlyElementsOfTypes(ProofPoint.Numbered.class, ProofPoint.Reason.class);
   }
 
   @Test

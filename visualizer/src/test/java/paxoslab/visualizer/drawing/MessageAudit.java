@@ -38,9 +38,9 @@ final class MessageAudit {
   }
 
   Set<String> problems(List<ProofPoint> cards) {
-    if (!view.dense() && view.rows() == null) {
+    if (!view.dense() && !view.hasGroupBoxes()) {
       layout.labels().forEach(this::checkLabel);
-      cards.stream().filter(card -> card.number() > 0).forEach(this::checkCard);
+      cards.stream().filter(ProofPoint.Numbered.class::isInstance).forEach(this::checkCard);
       checkCrashes();
       layout.routes().forEach(this::checkStump);
     }

@@ -23,7 +23,7 @@ import paxoslab.visualizer.playback.state.ShardHistory.Move;
  * or -1 for a client. Heights are given in units, which are stretched or shrunk to fit the
  * available area.
  */
-public final class GroupRows {
+public final class GroupRows implements LaneLayout {
   private static final double CLIENT_HEIGHT = 54;
   private static final double BOX_GAP = 14;
   private static final double BOX_PADDING = 12;

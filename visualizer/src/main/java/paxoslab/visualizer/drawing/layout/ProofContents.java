@@ -44,11 +44,9 @@ public final class ProofContents {
     this.events = selected.get(0, run.lastOfStep(run.eventOf(violation)) + 1);
     this.omittedLanes = EventSelection.of(run).idleServers(selected);
     Set<Integer> numbered = new HashSet<>();
-    for (ProofPoint point : ProofPoint.listFor(violation, run)) {
-      if (point.number() > 0) {
-        events.set(point.index());
-        numbered.add(point.index());
-      }
+    for (ProofPoint point : ProofPoint.stepsOf(violation, run)) {
+      events.set(point.index());
+      numbered.add(point.index());
     }
     Set<Integer> retries = new HashSet<>();
     // A diagram of shards draws no messages.

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.LabelSide;
@@ -27,7 +26,7 @@ import paxoslab.visualizer.playback.state.Roles;
  * @param pan the pixels by which the user has moved the view
  * @param folded the lanes that are left out
  * @param order the places of the lanes
- * @param rows their places where a group's servers share one; null if each has its own
+ * @param layout even lanes, or a box for each replica group
  * @param headroom the pixels above the area that are reserved for headings
  */
 public record Viewport(
@@ -41,7 +40,7 @@ public record Viewport(
     double pan,
     BitSet folded,
     LaneOrder order,
-    @Nullable GroupRows rows,
+    LaneLayout layout,
     double headroom) {
   /** The length of a message that never arrives, in columns. */
   public static final double STUMP = 1.5;
@@ -64,14 +63,15 @@ public record Viewport(
     double first = Math.max(0, Math.min(middle - shown / 2, columns - shown));
     BitSet none = new BitSet();
     LaneOrder order = LaneOrder.of(axis.timeline());
-    return new Viewport(axis, area, scale, readable, wide, least, first, 0, none, order, null, 0);
+    return new Viewport(
+        axis, area, scale, readable, wide, least, first, 0, none, order, new LaneLayout.Even(), 0);
   }
 
   public Timeline timeline() {
     return axis.timeline();
   }
 
-  private Viewport with(BitSet shared, LaneOrder places, @Nullable GroupRows rows) {
+  private Viewport with(BitSet shared, LaneOrder places, LaneLayout newLayout) {
     return new Viewport(
         axis,
         area,
@@ -83,7 +83,7 @@ public record Viewport(
         pan,
         shared,
         places,
-        rows,
+        newLayout,
         headroom);
   }
 
@@ -110,14 +110,14 @@ public record Viewport(
         moved,
         folded,
         order,
-        rows,
+        layout,
         room);
   }
 
   public Viewport without(List<Integer> lanes) {
     BitSet absent = (BitSet) folded.clone();
     lanes.forEach(absent::set);
-    return with(absent, order, rows);
+    return with(absent, order, layout);
   }
 
   /** The same run with so many pixels between two events, if there are fewer. */
@@ -152,7 +152,7 @@ public record Viewport(
   }
 
   public Viewport inPlainOrder() {
-    return with(folded, LaneOrder.HEADER_ORDER, rows);
+    return with(folded, LaneOrder.HEADER_ORDER, layout);
   }
 
   /** The same with all clients, and groups in place of their servers. */
@@ -162,7 +162,12 @@ public record Viewport(
 
   /** The same with each group's servers on the lane of its first. The others must be left out. */
   public Viewport withGroupLanes() {
-    return with(folded, LaneOrder.ofGroups(timeline()), rows);
+    return with(folded, LaneOrder.ofGroups(timeline()), layout);
+  }
+
+  /** True if each replica group is a box with its shards, instead of a lane for each server. */
+  public boolean hasGroupBoxes() {
+    return layout instanceof GroupRows;
   }
 
   public boolean hasGroupLanes() {
@@ -193,7 +198,9 @@ public record Viewport(
   }
 
   public boolean isFolded(int lane) {
-    return lane >= 0 && (folded.get(order.host(lane)) || (rows != null && !rows.hasRow(lane)));
+    return lane >= 0
+        && (folded.get(order.host(lane))
+            || (layout instanceof GroupRows rows && !rows.hasRow(lane)));
   }
 
   /** True if steps are too narrow for messages to be drawn one by one. */
@@ -255,14 +262,16 @@ public record Viewport(
     if (isFolded(lane)) {
       return area.bottom();
     }
-    return rows == null ? area.y() + (place(lane) + 0.5) * laneHeight() : rows.y(lane);
+    return layout instanceof GroupRows rows
+        ? rows.y(lane)
+        : area.y() + (place(lane) + 0.5) * laneHeight();
   }
 
   /** A lane's name, or that of the group whose box replaces it. */
   public String name(int lane) {
     return timeline()
         .group(lane)
-        .filter(any -> rows != null || hasGroupLanes())
+        .filter(any -> hasGroupBoxes() || hasGroupLanes())
         .map(Header.Group::name)
         .orElse(timeline().laneName(lane));
   }
@@ -279,7 +288,7 @@ public record Viewport(
 
   /** The lanes that have a row of their own, from the top. */
   public List<Integer> lanes() {
-    if (rows != null) {
+    if (layout instanceof GroupRows rows) {
       return rows.lanes();
     }
     Stream<Integer> all = IntStream.range(0, timeline().laneNames().size()).boxed();
@@ -288,7 +297,7 @@ public record Viewport(
 
   /** All lanes but the folded ones are as high. */
   public double laneHeight() {
-    if (rows != null) {
+    if (layout instanceof GroupRows rows) {
       return rows.clientRowHeight();
     }
     int lanes = timeline().laneNames().size() - folded.cardinality();
@@ -307,7 +316,8 @@ public record Viewport(
   }
 
   public Point at(int index, int lane) {
-    return new Point(x(index), rows == null ? y(lane) : rows.eventY(lane, index));
+    return new Point(
+        x(index), layout instanceof GroupRows rows ? rows.eventY(lane, index) : y(lane));
   }
 
   /** The index of the first event in sight. */

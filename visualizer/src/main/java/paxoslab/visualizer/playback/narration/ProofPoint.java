@@ -18,33 +18,56 @@ import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
 /**
- * One captioned step in the proof of a violation. In time order, the steps explain how the bug
- * happened.
- *
- * @param number the number in the diagram; 0 for a reason that isn't a step of the run
- * @param index the index of the step's last event
+ * One captioned part of the proof of a violation. In time order, they explain how the bug happened.
  */
-public record ProofPoint(int number, int index, String caption) {
-  private static final int MAX_VALUE_LENGTH = 24;
+public sealed interface ProofPoint {
+  /** The event to which the point leads the reader. */
+  int index();
+
+  String caption();
+
+  /**
+   * A step of the run, or a choice of a lecture's question.
+   *
+   * @param number the number in the diagram, from 1
+   * @param index the step's last event
+   */
+  record Numbered(int number, int index, String caption) implements ProofPoint {}
+
+  /**
+   * An explanation that isn't a step of the run, and has no mark in the diagram.
+   *
+   * @param index the event at which the violation shows
+   */
+  record Reason(int index, String caption) implements ProofPoint {}
 
   /** The steps of a violation, in time order and therefore in number order. */
-  public static List<ProofPoint> listFor(Finding finding, Timeline timeline) {
+  static List<Numbered> stepsOf(Finding finding, Timeline timeline) {
     Evidence proof = Evidence.of(finding, timeline);
-    Map<Integer, String> captions = proof.captions();
-    List<ProofPoint> points = new ArrayList<>();
-    for (Map.Entry<Integer, Integer> step : proof.steps().entrySet()) {
-      int number = step.getKey();
-      String text = caption(step.getValue(), captions.get(number), finding, timeline);
-      points.add(new ProofPoint(number, step.getValue(), text));
-    }
+    List<Numbered> steps = new ArrayList<>();
+    proof
+        .steps()
+        .forEach((number, index) ->
+            steps.add(
+                new Numbered(
+                    number,
+                    index,
+                    caption(index, proof.captions().get(number), finding, timeline))));
+    return steps;
+  }
+
+  /** The steps of a violation, followed by its reasons. */
+  static List<ProofPoint> listFor(Finding finding, Timeline timeline) {
+    List<ProofPoint> points = new ArrayList<>(stepsOf(finding, timeline));
+    Map<Integer, String> captions = Evidence.of(finding, timeline).captions();
     if (captions.containsKey(0)) {
-      points.add(new ProofPoint(0, timeline.eventOf(finding), captions.get(0)));
+      points.add(new Reason(timeline.eventOf(finding), captions.get(0)));
     }
     // Without this, a student takes the end of the diagram for the end of the run.
     if (timeline.cached(TruncatedTrace.class, () -> TruncatedTrace.isTruncated(timeline.trace()))) {
       String format = "The trace is full after %,d events, so the diagram ends there";
       String text = String.format(Locale.ROOT, format, timeline.size());
-      points.add(new ProofPoint(0, timeline.eventOf(finding), text));
+      points.add(new Reason(timeline.eventOf(finding), text));
     }
     return points;
   }
@@ -53,12 +76,12 @@ public record ProofPoint(int number, int index, String caption) {
    * The step that caused the violation: the first one at or after the event at which the blamed
    * source line ran, or else the last one. Null if there are no steps.
    */
-  public static @Nullable ProofPoint cause(List<ProofPoint> points, Finding finding, Timeline run) {
+  static @Nullable ProofPoint cause(List<ProofPoint> points, Finding finding, Timeline run) {
     int lineEvent = new EventLines(run).blamedEvent(finding);
     return points.stream()
         .filter(point ->
             lineEvent >= 0
-                && point.number() > 0
+                && point instanceof Numbered
                 && run.column(point.index()) >= run.column(lineEvent))
         .findFirst()
         .orElse(points.isEmpty() ? null : points.getLast());
@@ -69,16 +92,16 @@ public record ProofPoint(int number, int index, String caption) {
    * step is. If the violation blames a particular step, only the cause and the last step are.
    * Otherwise all steps from the cause on are, except crashes and restarts.
    */
-  public static Predicate<Integer> wrongStepFilter(Finding finding, Timeline run) {
+  static Predicate<Integer> wrongStepFilter(Finding finding, Timeline run) {
     List<ProofPoint> points = listFor(finding, run);
     ProofPoint cause = cause(points, finding, run);
     boolean isLecture = !LectureStops.of(run).notes().isEmpty();
     if (cause != null && !isLecture && finding.blamed().isPresent()) {
       // A server may behave correctly between a known cause and its effect.
-      int lastStepStart = run.firstOfStep(points.getLast().index);
-      return index -> index >= lastStepStart || run.column(index) == run.column(cause.index);
+      int lastStepStart = run.firstOfStep(points.getLast().index());
+      return index -> index >= lastStepStart || run.column(index) == run.column(cause.index());
     }
-    int from = cause == null || isLecture ? 0 : run.firstOfStep(cause.index);
+    int from = cause == null || isLecture ? 0 : run.firstOfStep(cause.index());
     return index ->
         index >= from
             && (isLecture || index >= run.size() || !Origins.isCrashOrRestart(run.event(index)));
@@ -91,10 +114,11 @@ public record ProofPoint(int number, int index, String caption) {
         && LectureStops.noteExplaining(finding, run).isEmpty()
         && Votes.of(run).choosers(index).isPresent()
         && run.matter().requestMessage(index) instanceof AcceptArgs accept) {
+      int maxValueLength = 24;
       return "%s accepted %s at ballot %d"
           .formatted(
               Votes.of(run).choosers(index).orElseThrow(),
-              ValueLabel.format(accept.v(), MAX_VALUE_LENGTH, run),
+              ValueLabel.format(accept.v(), maxValueLength, run),
               accept.n());
     }
     return suppliedCaption != null ? suppliedCaption : new Captions(run).at(index);

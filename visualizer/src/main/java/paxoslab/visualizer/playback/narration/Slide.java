@@ -52,8 +52,16 @@ public record Slide(
     this(sentence, kind, violation, boxes, correctChoice, null);
   }
 
+  /** The boxes that have a number. In a question or its answer, these are the choices. */
+  public List<ProofPoint.Numbered> numberedBoxes() {
+    return boxes.stream()
+        .filter(ProofPoint.Numbered.class::isInstance)
+        .map(ProofPoint.Numbered.class::cast)
+        .toList();
+  }
+
   /** Why a choice is wrong; empty if it is right, or if the slide doesn't say. */
-  public String whyWrong(ProofPoint choice) {
+  public String whyWrong(ProofPoint.Numbered choice) {
     if (kind != Kind.ANSWER || note == null || note.why().isEmpty()) {
       return "";
     }
@@ -131,7 +139,7 @@ public record Slide(
     List<ProofPoint> choices = new ArrayList<>();
     for (String choice : note.choices()) {
       int marked = choices.size() < marks.size() ? marks.get(choices.size()) : index;
-      choices.add(new ProofPoint(choices.size() + 1, marked, choice));
+      choices.add(new ProofPoint.Numbered(choices.size() + 1, marked, choice));
     }
     if (note.ask().isEmpty()) {
       boolean violatesHere =

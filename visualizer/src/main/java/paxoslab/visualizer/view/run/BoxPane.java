@@ -117,7 +117,7 @@ public final class BoxPane extends VBox {
   /** Creates a numbered box for each step in the summary of a what-if's run. */
   public static List<Node> forSummary(RunSummary summary) {
     List<Node> boxes = new ArrayList<>();
-    for (ProofPoint step : summary.steps()) {
+    for (ProofPoint.Numbered step : summary.steps()) {
       HBox box =
           createBox(Styles.disc("" + step.number()), Styles.withNonBreakingSpaces(step.caption()));
       box.setStyle("-fx-pref-width: " + (4 + 0.25 * step.caption().length()) + "em;");
@@ -127,7 +127,7 @@ public final class BoxPane extends VBox {
     return boxes;
   }
 
-  private static String stepStyle(ProofPoint step, RunSummary summary) {
+  private static String stepStyle(ProofPoint.Numbered step, RunSummary summary) {
     if (summary.buggyEvents().contains(step.index())) {
       return "wrong";
     }

@@ -63,7 +63,7 @@ public record SlideBoxes(
   /** The boxes for a layout with so many in each row. */
   public List<Node> build(int boxesInRow) {
     if (slide.kind() != Slide.Kind.STATEMENT) {
-      return slide.boxes().stream().map(this::choiceBox).toList();
+      return slide.numberedBoxes().stream().map(this::choiceBox).toList();
     }
     Finding violation = slide.violation();
     Predicate<Integer> isPartOfBug =
@@ -101,7 +101,7 @@ public record SlideBoxes(
     return boxes;
   }
 
-  private Node choiceBox(ProofPoint choice) {
+  private Node choiceBox(ProofPoint.Numbered choice) {
     int number = choice.number();
     String badge = String.valueOf(number);
     String style = "other";
@@ -122,7 +122,8 @@ public record SlideBoxes(
   }
 
   private HBox eventBox(ProofPoint point, String style) {
-    Region badge = point.number() > 0 ? Styles.disc("" + point.number()) : new Region();
+    Region badge =
+        point instanceof ProofPoint.Numbered step ? Styles.disc("" + step.number()) : new Region();
     String text = Styles.withNonBreakingSpaces(point.caption());
     HBox box = Styles.styled(BoxPane.createBox(badge, text), "mark");
     Styles.clickable(box, point.caption(), () -> goToEvent.accept(point.index()), style);

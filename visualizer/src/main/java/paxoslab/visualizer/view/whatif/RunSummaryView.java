@@ -20,7 +20,7 @@ final class RunSummaryView extends VBox {
     if (!summary.verdict().isEmpty()) {
       getChildren().add(BoxPane.verdictLabel(summary, summary.verdict()));
     }
-    for (ProofPoint step : summary.steps()) {
+    for (ProofPoint.Numbered step : summary.steps()) {
       HBox line = Styles.numberedLine("" + step.number(), step.caption());
       Styles.setStyleClass(line, "proves", summary.buggyEvents().contains(step.index()));
       getChildren().add(line);

@@ -34,7 +34,8 @@ class ProofPointTest {
     Timeline run = run(text, marks);
     Finding finding = run.trace().findings().get(0).marking(List.of(marks)).saying(text, steps);
     return ProofPoint.listFor(finding, run).stream()
-        .map(point -> point.number() + " " + point.caption())
+        .map(point ->
+            (point instanceof ProofPoint.Numbered step ? step.number() : 0) + " " + point.caption())
         .toList();
   }
 
