@@ -88,6 +88,7 @@ class ArchitectureTest {
           "check.restart.ForgottenInstance",
           "child.EffectValidator",
           "child.HostCodecs",
+          "child.PeerEffectCodecs",
           "cli.run.FindingsText",
           "course.results.Leaderboard",
           "diagnose.CallOutcome",
