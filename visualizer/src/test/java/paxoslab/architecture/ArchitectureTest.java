@@ -149,6 +149,8 @@ class ArchitectureTest {
           "visualizer.cluster.live.Reenactment",
           "visualizer.drawing.EventMarks",
           "visualizer.drawing.layout.BallotAxis",
+          "visualizer.gallery.EventSelector",
+          "visualizer.playback.EventMessages",
           "visualizer.playback.selection.ViolationDiagramEvents");
 
   /** The packages that a child JVM has, and annotations, which it doesn't need. */
