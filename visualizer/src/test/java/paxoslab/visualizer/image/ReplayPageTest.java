@@ -83,7 +83,8 @@ class ReplayPageTest {
   void studentTextCannotCloseTheScriptElement() throws IOException {
     List<TraceEvent> events = new java.util.ArrayList<>(run.events());
     events.add(
-        new TraceEvent.Log(1_000, 9_000_000, 0, "</script><b>", null, null, TraceEvent.NONE, null));
+        new TraceEvent.Log(
+            events.size(), 9_000_000, 0, "</script><b>", null, null, TraceEvent.NONE, null));
     Trace evil = new Trace(run.header(), List.of(), events, List.of());
     Path file = directory.resolve("evil.html");
     new RunExporter(new Timeline(evil), SnapshotOptions.DEFAULT)

@@ -55,8 +55,8 @@ class LongRunTest {
             .collect(Collectors.groupingBy(TraceEvent::getClass, Collectors.counting()));
     assertThat(kinds)
         .containsKeys(
-            TraceEvent.Call.class,
-            TraceEvent.Result.class,
+            TraceEvent.Start.class,
+            TraceEvent.StatusIs.class,
             TraceEvent.Drop.class,
             TraceEvent.Duplicate.class,
             TraceEvent.Timeout.class,
