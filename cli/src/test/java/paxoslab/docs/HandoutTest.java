@@ -104,8 +104,8 @@ class HandoutTest {
             List.of(
                 HostRules.RUN_LIMITS,
                 HostRules.FAST_POLLING,
-                HostRules.UNSENDABLE_VALUE.asBrokenBy(Cause.VALUE_TOO_LONG.id()),
-                HostRules.TASK_LEAK.asBrokenBy(Cause.TOO_MANY_WAIT.id())))
+                HostRules.UNSENDABLE_VALUE.asBrokenBy(Cause.VALUE_TOO_LONG),
+                HostRules.TASK_LEAK.asBrokenBy(Cause.TOO_MANY_WAIT)))
         .allSatisfy(rule ->
             assertThat(PagesTest.ROOT.resolve(rule.inAnotherLab().section(""))).isRegularFile());
   }

@@ -194,7 +194,7 @@ class OnPaxosTest {
       SeedRun run =
           runner.run(lessons().get(2), RunOptions.defaults()).firstFailure().orElseThrow();
       Finding finding = run.failure().orElseThrow();
-      assertThat(finding.rule()).isEqualTo("promise-honest");
+      assertThat(finding.ruleId()).isEqualTo("promise-honest");
       assertThat(finding.where()).contains("Acceptor.java:");
       assertThat(Checks.run(run.trace()))
           .usingRecursiveFieldByFieldElementComparatorIgnoringFields("origin.source")

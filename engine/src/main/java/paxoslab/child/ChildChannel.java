@@ -85,7 +85,7 @@ final class ChildChannel {
       reply(Frame.EFFECTS, token, body -> writeTurns(body, batch, effects));
     } catch (FrameWriter.TooLongException e) {
       String text = "more than " + (maxFrameBytes >> 20) + " MB in messages while no time passed";
-      Effect fault = new Effect.Fault(HostRules.BUSY_LOOP.id(), text, null, List.of());
+      Effect fault = new Effect.Fault(HostRules.BUSY_LOOP, text, null, List.of());
       reply(Frame.EFFECTS, token, body -> writeTurns(body, batch, List.of(fault)));
     }
   }

@@ -12,6 +12,7 @@ import paxoslab.host.HostFactory;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.solution.Solution;
 
 /**
@@ -22,7 +23,7 @@ import paxoslab.solution.Solution;
  */
 public final class ChildHosts implements HostFactory {
   /** The rule that a solution violates if it ends, blocks or takes over the child. */
-  public static final String RULE = HostRules.PEER_PROCESS.id();
+  public static final RuleEntry RULE = HostRules.PEER_PROCESS;
 
   private static final String PROCESS_NAME = "the peers' process";
 

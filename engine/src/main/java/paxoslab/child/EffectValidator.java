@@ -13,6 +13,7 @@ import paxoslab.host.NodeList;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
@@ -23,22 +24,22 @@ import paxoslab.wire.Messages;
  */
 final class EffectValidator {
   /** The rules whose violation a host may report. */
-  static final Set<String> REPORTABLE_RULES =
+  static final Set<RuleEntry> REPORTABLE_RULES =
       Set.of(
-          HostRules.BUSY_LOOP.id(),
-          HostRules.DEEP_RECURSION.id(),
-          HostRules.EXCEPTION_ESCAPED.id(),
-          HostRules.HANDLER_DEADLOCK.id(),
-          HostRules.LOCK_HELD_WHILE_WAITING.id(),
-          HostRules.NOT_IMPLEMENTED.id(),
-          HostRules.REFUSED.id(),
-          HostRules.RUN_LIMITS.id(),
-          HostRules.START_RETURNS.id(),
-          HostRules.STATUS_LOCAL.id(),
-          HostRules.TASK_LEAK.id(),
-          HostRules.UNSENDABLE_VALUE.id(),
-          LabRules.SAVE_RESTORE.id(),
-          HostRules.WAIT_REFUSED.id());
+          HostRules.BUSY_LOOP,
+          HostRules.DEEP_RECURSION,
+          HostRules.EXCEPTION_ESCAPED,
+          HostRules.HANDLER_DEADLOCK,
+          HostRules.LOCK_HELD_WHILE_WAITING,
+          HostRules.NOT_IMPLEMENTED,
+          HostRules.REFUSED,
+          HostRules.RUN_LIMITS,
+          HostRules.START_RETURNS,
+          HostRules.STATUS_LOCAL,
+          HostRules.TASK_LEAK,
+          HostRules.UNSENDABLE_VALUE,
+          LabRules.SAVE_RESTORE,
+          HostRules.WAIT_REFUSED);
 
   private final NodeList nodes;
   private final boolean isClient;

@@ -124,7 +124,7 @@ public final class Debugger {
     // and no replay proved the line wrong, the result may only have become outdated later. Then
     // show the event of the violation instead.
     boolean outdated =
-        failure.rule().equals(Rules.MAX_LAW.id())
+        failure.violates(Rules.MAX_LAW)
             && !failure.origin().proved()
             && run.event(eventOfLine).orElse(null) instanceof TraceEvent.Result;
     int event = outdated ? failure.at() : eventOfLine;
@@ -318,9 +318,8 @@ public final class Debugger {
   boolean failedTwinCheck(int node) {
     return trace
         .failure()
-        .filter(
-            failure -> failure.peer() == node && failure.rule().equals(LabRules.SAVE_RESTORE.id()))
-        .filter(failure -> !Cause.MACHINE_UNFIT.id().equals(failure.cause()))
+        .filter(failure -> failure.peer() == node && failure.violates(LabRules.SAVE_RESTORE))
+        .filter(failure -> !failure.hasCause(Cause.MACHINE_UNFIT))
         .isPresent();
   }
 

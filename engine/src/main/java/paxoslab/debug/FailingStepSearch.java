@@ -12,6 +12,7 @@ import paxoslab.diagnose.Explanation;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
@@ -34,8 +35,8 @@ final class FailingStepSearch {
   private static final int MAX_FIELDS = 4;
 
   /** The rules that a run violates by exceeding a limit. */
-  private static final Set<String> LIMIT_RULES =
-      Set.of(HostRules.RUN_LIMITS.id(), HostRules.TASK_LEAK.id());
+  private static final Set<RuleEntry> LIMIT_RULES =
+      Set.of(HostRules.RUN_LIMITS, HostRules.TASK_LEAK);
 
   private final Debugger debugger;
   private final Trace trace;
@@ -93,7 +94,7 @@ final class FailingStepSearch {
 
   /** True if the event only happens to be the last one before a deadline or a limit. */
   private boolean isTimeUp(int event) {
-    return (failure.isStall() || LIMIT_RULES.contains(failure.rule()))
+    return (failure.isStall() || failure.violatesAny(LIMIT_RULES))
         && event == failure.at()
         && !blamesParticularEvent()
         && !failure.evidence().contains(event);
@@ -128,7 +129,7 @@ final class FailingStepSearch {
     TraceEvent event = run.event(blamed.event()).orElse(null);
     boolean isResult = event instanceof TraceEvent.Result && isClient(event.peer());
     boolean isReplyToClient = event instanceof TraceEvent.Reply reply && isClient(reply.to());
-    boolean clientInventedResult = Cause.MADE_UP.id().equals(failure.cause());
+    boolean clientInventedResult = failure.hasCause(Cause.MADE_UP);
     if (event == null || !(isResult || isReplyToClient) || clientInventedResult) {
       return blamed;
     }
@@ -206,9 +207,7 @@ final class FailingStepSearch {
   private Position moveToQuotedLine(Position position) throws DebugException {
     Place line = debugger.failingLine().orElse(null);
     // A result of max() may be wrong only because a later step has outdated it.
-    if (line == null
-        || Explanation.isSymptom(failure, trace)
-        || failure.rule().equals(Rules.MAX_LAW.id())) {
+    if (line == null || Explanation.isSymptom(failure, trace) || failure.violates(Rules.MAX_LAW)) {
       return position;
     }
     Recording recording = debugger.record(position.node());
@@ -254,7 +253,7 @@ final class FailingStepSearch {
    * than in the failing step itself.
    */
   private @Nullable Position lastRestore(Position position) throws DebugException {
-    if (failure.rule().equals(LabRules.CLAIMS_AGREE.id())) {
+    if (failure.violates(LabRules.CLAIMS_AGREE)) {
       // Two conflicting calls of env.claim can be far apart, so a restart between proves nothing.
       return null;
     }

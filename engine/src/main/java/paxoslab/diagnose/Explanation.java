@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +14,8 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
+import paxoslab.rules.StoreRules;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.sim.DroppableMessages;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
@@ -91,7 +92,14 @@ public final class Explanation {
   /** The steps of a run that broke no rule: a line for each, ended by a line feed. */
   public static String story(Trace trace) {
     Finding none =
-        new Finding("", Severity.ADVICE, TraceEvent.NONE, TraceEvent.NONE, "", List.of(), null);
+        new Finding(
+            new ViolatedRule.Unlisted(""),
+            Severity.ADVICE,
+            TraceEvent.NONE,
+            TraceEvent.NONE,
+            "",
+            List.of(),
+            null);
     Explanation told = new Explanation(none, trace, new Heading("", "", "", 0));
     List<Step> rows = told.rowsUpTo(TraceEvent.NONE, LostRequests.ONLY_EVIDENCE);
     return new StoryTable(told.withStory(rows).story(), "").text();
@@ -220,12 +228,13 @@ public final class Explanation {
    */
   public String rule() {
     boolean ofStore = StoreChecks.hasClients(trace.header());
-    return Optional.ofNullable(finding.cause())
-        .flatMap(cause -> Rules.find(cause, ofStore))
+    return finding
+        .causingRule()
+        .map(rule -> ofStore ? StoreRules.inPartB(rule) : rule)
         .or(() -> finding.ruleInWords(ofStore))
         .map(rule -> trace.header().lab().isEmpty() ? rule : rule.inAnotherLab())
         .map(Explanation::cite)
-        .orElse(finding.rule());
+        .orElse(finding.ruleId());
   }
 
   /** True if only a test's own assertion failed, so that there is no rule to cite. */
@@ -243,7 +252,7 @@ public final class Explanation {
    */
   public static boolean isSymptom(Finding finding, Trace run) {
     boolean onlyAClientsReply =
-        finding.law() != null
+        finding.isDeclared()
             && finding.evidence().size() == 1
             && new RunIndex(run.events()).event(finding.evidence().get(0)).orElse(null)
                 instanceof Reply reply
@@ -255,16 +264,15 @@ public final class Explanation {
   public static boolean isSymptom(Finding finding) {
     boolean seenFromOutside =
         finding.kind() == Finding.Kind.EXPECTATION
-            || (finding.law() == null && finding.kind() != Finding.Kind.OTHER)
-            || finding.rule().equals(Rules.DECIDES_AFTER_HEAL.id());
+            || (!finding.isDeclared() && finding.kind() != Finding.Kind.OTHER)
+            || finding.violates(Rules.DECIDES_AFTER_HEAL);
     return seenFromOutside && lacksCause(finding);
   }
 
   private static boolean lacksCause(Finding finding) {
     // A chain of waits shows where a server is held up, but not why.
     boolean endsAtServer =
-        Cause.SERVER_REFUSES.id().equals(finding.cause())
-            || Cause.SERVER_SILENT.id().equals(finding.cause());
+        finding.hasCause(Cause.SERVER_REFUSES) || finding.hasCause(Cause.SERVER_SILENT);
     return !finding.origin().proved() && (finding.cause() == null || endsAtServer);
   }
 
@@ -284,7 +292,7 @@ public final class Explanation {
 
   /** The whole run, or the events that prove the finding, in order; the last is where it shows. */
   public List<Step> story() {
-    boolean isLost = Cause.STATE_LOST.id().equals(finding.cause());
+    boolean isLost = finding.hasCause(Cause.STATE_LOST);
     int lost = isLost ? finding.origin().event() : TraceEvent.NONE;
     String line = finding.where();
     List<Step> steps = LookalikeValues.distinguish(withSharedArrows(), index);
@@ -359,7 +367,7 @@ public final class Explanation {
   String numbers() {
     Request<?> asked =
         index.event(finding.at()).flatMap(index::request).map(Send::msg).orElse(null);
-    if (finding.law() == null
+    if (!finding.isDeclared()
         || !finding.evidence().contains(finding.at())
         || !(asked instanceof LabRequest lab)) {
       return "";

@@ -5,6 +5,8 @@ import paxoslab.api.Request;
 import paxoslab.check.restart.CrashExplainer;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.rules.Cause;
+import paxoslab.rules.RuleEntry;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Messages;
@@ -27,7 +29,7 @@ public final class GuidingQuestion {
    * Paxos rule, so its question takes precedence.
    */
   private static String template(Finding finding, boolean isStoreRun) {
-    if (finding.law() == null && finding.facts().waited() > 0 && finding.cause() != null) {
+    if (!finding.isDeclared() && finding.facts().waited() > 0 && finding.cause() != null) {
       // The rule's question about a missed deadline would lead away from the diagnosis.
       return Cause.question(Optional.empty(), finding.cause());
     }
@@ -35,7 +37,8 @@ public final class GuidingQuestion {
       // An invariant's question is about the running server, and would lead away from the disk.
       return Cause.question(finding.ruleInWords(isStoreRun), finding.cause());
     }
-    String lawQuestion = finding.law() == null ? "" : finding.law().question();
+    String lawQuestion =
+        finding.rule() instanceof ViolatedRule.Declared(RuleEntry law) ? law.question() : "";
     return lawQuestion.isEmpty()
         ? Cause.question(finding.ruleInWords(isStoreRun), finding.cause())
         : lawQuestion;

@@ -31,7 +31,7 @@ public enum Hints {
 
   /** Returns the violation's sentence as students may see it at this level. */
   public String redact(Finding finding) {
-    return redact(finding.rule(), finding.text());
+    return redact(finding.ruleId(), finding.text());
   }
 
   /**

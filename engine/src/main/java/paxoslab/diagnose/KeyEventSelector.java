@@ -150,7 +150,7 @@ final class KeyEventSelector {
    */
   private static boolean concernsSingleStep(Finding finding) {
     return finding.kind() == Finding.Kind.EXPECTATION
-        || finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
+        || finding.violates(HostRules.EXCEPTION_ESCAPED);
   }
 
   private static Stream<TraceEvent> latestCrashes(

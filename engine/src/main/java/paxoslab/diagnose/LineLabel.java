@@ -34,7 +34,7 @@ public enum LineLabel {
       return DETECTED;
     } else if (finding.origin().proved()) {
       return CAUSE;
-    } else if (finding.rule().equals(HostRules.TASK_LEAK.id())) {
+    } else if (finding.violates(HostRules.TASK_LEAK)) {
       return RELATED; // Tasks are counted, which happens at no line.
     }
     return isTaskViolation(finding) || violationHappenedAt(line, finding, run) ? DETECTED : RELATED;
@@ -44,11 +44,11 @@ public enum LineLabel {
   private static boolean violationHappenedAt(String line, Finding finding, RunIndex run) {
     boolean missedLimit =
         finding.facts().waited() != 0
-            || (finding.law() == null && finding.severity() == Severity.BOUND);
+            || (!finding.isDeclared() && finding.severity() == Severity.BOUND);
     if (missedLimit) {
       return false; // A deadline or budget isn't missed at any particular line.
     }
-    if (finding.rule().equals(Rules.VALUES_RELEASED.id())) {
+    if (finding.violates(Rules.VALUES_RELEASED)) {
       return false; // The line stored a value, which was correct until the instance was forgotten.
     }
     if (run.event(finding.at()).orElse(null) instanceof TraceEvent.Deliver) {
@@ -68,9 +68,9 @@ public enum LineLabel {
    */
   public static boolean isTaskViolation(Finding finding) {
     // With a reused opId, the line is the client's, and not that of the failed handler.
-    return finding.law() == null
-        && !Cause.NUMBER_REUSED.id().equals(finding.cause())
-        && HostRules.ALL.stream().anyMatch(rule -> rule.id().equals(finding.rule()));
+    return !finding.isDeclared()
+        && !finding.hasCause(Cause.NUMBER_REUSED)
+        && finding.violatesAny(HostRules.ALL);
   }
 
   /** Puts this label before a line, as in {@code Detected at PaxosPeer.java:41}. */

@@ -106,7 +106,7 @@ final class OperationHistory {
   /** A lab's invariant has its own steps, in which a client's request may be only a detail. */
   private List<ClientOperation> shown(int most) {
     boolean isAboutOperations =
-        finding.law() == null
+        !finding.isDeclared()
             || evidence.stream()
                 .anyMatch(event ->
                     event instanceof TraceEvent.Call || event instanceof TraceEvent.Result);

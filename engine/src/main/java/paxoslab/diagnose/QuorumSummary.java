@@ -17,6 +17,7 @@ import paxoslab.check.ballots.Ballot;
 import paxoslab.check.ballots.BallotBook;
 import paxoslab.check.ballots.InstanceRecord;
 import paxoslab.check.ballots.Round;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -33,14 +34,14 @@ import paxoslab.wire.Messages;
  * majorities have a member in common).
  */
 record QuorumSummary(EventText eventText, int majority) {
-  private static final Set<String> QUORUM_RULES =
+  private static final Set<RuleEntry> QUORUM_RULES =
       Set.of(
-          Rules.QUORUM_BEFORE_ACCEPT.id(),
-          Rules.VALUE_ADOPTED.id(),
-          Rules.ONE_CHOICE.id(),
-          Rules.CHOOSE_EARNED.id(),
-          Rules.AGREEMENT.id(),
-          Rules.STABLE.id());
+          Rules.QUORUM_BEFORE_ACCEPT,
+          Rules.VALUE_ADOPTED,
+          Rules.ONE_CHOICE,
+          Rules.CHOOSE_EARNED,
+          Rules.AGREEMENT,
+          Rules.STABLE);
   private static final int MAX_BALLOTS = 5;
   private static final int MAX_SHARED_ACCEPTORS = 2;
 
@@ -65,7 +66,7 @@ record QuorumSummary(EventText eventText, int majority) {
   static List<String> describe(Finding finding, Trace trace, EventText eventText) {
     TraceIndex index = eventText.index;
     Optional<TraceEvent> violatingEvent = index.event(finding.at());
-    if (!QUORUM_RULES.contains(finding.rule()) || violatingEvent.isEmpty()) {
+    if (!finding.violatesAny(QUORUM_RULES) || violatingEvent.isEmpty()) {
       return List.of();
     }
     BallotBook book = new BallotBook(trace.header());

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.rules.Cause;
+import paxoslab.rules.ViolationCause;
 import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Kind;
@@ -63,44 +64,41 @@ public final class ViolationHeadline {
    * Headlines for causes. The full sentence is unsuitable for these, because it begins with
    * background instead of the bug.
    */
-  private static final Map<String, String> BY_CAUSE =
+  private static final Map<Cause, String> BY_CAUSE =
       Map.ofEntries(
-          Map.entry(Cause.GAVE_UP.id(), "{p}'s proposal has stalled"),
-          Map.entry(Cause.NO_PREPARE.id(), "{p} sends no prepare for an instance that it started"),
-          Map.entry(
-              Cause.MAJORITY_WAITS.id(), "{p} has a majority of promises, but sent no accept"),
-          Map.entry(Cause.UNFINISHED_ROUND.id(), "{p} doesn't finish its round"),
-          Map.entry(Cause.DECISION_UNREPORTED.id(), "{p} doesn't report a decision"),
-          Map.entry(Cause.CHOOSE_UNSENT.id(), "{p} didn't send the decision to every peer"),
-          Map.entry(Cause.CHOOSE_LOST.id(), "A peer still lacks the decision that {p} sent"),
-          Map.entry(Cause.WRITE_LOST.id(), "{p}'s reply lacks a write that had been chosen"),
-          Map.entry(Cause.SERVER_FORGOT.id(), "{p} started an instance that is now forgotten"),
-          Map.entry(Cause.SERVER_DONE_EARLY.id(), "{p} called done before it knew the decision"),
-          Map.entry(Cause.NEEDLESS_PROPOSAL.id(), "{p} starts instances that nobody needs"),
-          Map.entry(Cause.CLIENT_IDLE.id(), "{p} waits, and asks no server"),
-          Map.entry(Cause.RENUMBERED.id(), "{p} retried an operation with a new id"),
-          Map.entry(Cause.DONE_UNCALLED.id(), "{p} hasn't called done for a decided instance"),
-          Map.entry(Cause.DONE_UNSENT.id(), "{p} doesn't send its done number to every peer"),
-          Map.entry(Cause.DONE_LOST.id(), "{p}'s done number didn't reach every peer"),
-          Map.entry(Cause.DONE_TOLD_ONCE.id(), "{p} doesn't resend a lost done number"),
-          Map.entry(Cause.NO_HANDLER.id(), "{p} got a request that it can't handle"),
-          Map.entry(Cause.NULL_REPLY.id(), "A handler of {p} returned null"),
-          Map.entry(Cause.NULL_STATUS.id(), "{p}'s status returned no fate"),
-          Map.entry(Cause.UNKNOWN_ADDRESS.id(), "{p} called a node that doesn't exist"),
-          Map.entry(Cause.NEGATIVE_BALLOT.id(), "{p} used a ballot below 0"),
-          Map.entry(Cause.MACHINE_UNFIT.id(), "{p}'s state machine can't restore what it saves"),
-          Map.entry(Cause.DUEL.id(), "Proposers keep preempting each other (a livelock)"),
-          Map.entry(Cause.TOO_FEW_ASKED.id(), "{p} asks fewer peers than a majority"),
-          Map.entry(
-              Cause.MAJORITY_UNUSED.id(), "{p} starts new rounds, though a majority replies ok"),
-          Map.entry(Cause.SAME_BALLOT.id(), "{p} retries with the same ballot"),
-          Map.entry(Cause.SHARED_BALLOT.id(), "Two proposers use the same ballots"),
-          Map.entry(Cause.REFUSAL_UNCLEAR.id(), "{p}'s rejections don't report the ballot to beat"),
-          Map.entry(Cause.REFUSAL_UNHEEDED.id(), "{p} keeps using ballots that are too low"),
-          Map.entry(Cause.REFUSES_ITSELF.id(), "{p} rejects its own ballots"),
-          Map.entry(Cause.ROUNDS_ALIKE.id(), "{p}'s rounds keep failing"),
-          Map.entry(
-              Cause.DONE_OVERWRITTEN.id(), "{p}'s min() didn't rise after a lower done number"));
+          Map.entry(Cause.GAVE_UP, "{p}'s proposal has stalled"),
+          Map.entry(Cause.NO_PREPARE, "{p} sends no prepare for an instance that it started"),
+          Map.entry(Cause.MAJORITY_WAITS, "{p} has a majority of promises, but sent no accept"),
+          Map.entry(Cause.UNFINISHED_ROUND, "{p} doesn't finish its round"),
+          Map.entry(Cause.DECISION_UNREPORTED, "{p} doesn't report a decision"),
+          Map.entry(Cause.CHOOSE_UNSENT, "{p} didn't send the decision to every peer"),
+          Map.entry(Cause.CHOOSE_LOST, "A peer still lacks the decision that {p} sent"),
+          Map.entry(Cause.WRITE_LOST, "{p}'s reply lacks a write that had been chosen"),
+          Map.entry(Cause.SERVER_FORGOT, "{p} started an instance that is now forgotten"),
+          Map.entry(Cause.SERVER_DONE_EARLY, "{p} called done before it knew the decision"),
+          Map.entry(Cause.NEEDLESS_PROPOSAL, "{p} starts instances that nobody needs"),
+          Map.entry(Cause.CLIENT_IDLE, "{p} waits, and asks no server"),
+          Map.entry(Cause.RENUMBERED, "{p} retried an operation with a new id"),
+          Map.entry(Cause.DONE_UNCALLED, "{p} hasn't called done for a decided instance"),
+          Map.entry(Cause.DONE_UNSENT, "{p} doesn't send its done number to every peer"),
+          Map.entry(Cause.DONE_LOST, "{p}'s done number didn't reach every peer"),
+          Map.entry(Cause.DONE_TOLD_ONCE, "{p} doesn't resend a lost done number"),
+          Map.entry(Cause.NO_HANDLER, "{p} got a request that it can't handle"),
+          Map.entry(Cause.NULL_REPLY, "A handler of {p} returned null"),
+          Map.entry(Cause.NULL_STATUS, "{p}'s status returned no fate"),
+          Map.entry(Cause.UNKNOWN_ADDRESS, "{p} called a node that doesn't exist"),
+          Map.entry(Cause.NEGATIVE_BALLOT, "{p} used a ballot below 0"),
+          Map.entry(Cause.MACHINE_UNFIT, "{p}'s state machine can't restore what it saves"),
+          Map.entry(Cause.DUEL, "Proposers keep preempting each other (a livelock)"),
+          Map.entry(Cause.TOO_FEW_ASKED, "{p} asks fewer peers than a majority"),
+          Map.entry(Cause.MAJORITY_UNUSED, "{p} starts new rounds, though a majority replies ok"),
+          Map.entry(Cause.SAME_BALLOT, "{p} retries with the same ballot"),
+          Map.entry(Cause.SHARED_BALLOT, "Two proposers use the same ballots"),
+          Map.entry(Cause.REFUSAL_UNCLEAR, "{p}'s rejections don't report the ballot to beat"),
+          Map.entry(Cause.REFUSAL_UNHEEDED, "{p} keeps using ballots that are too low"),
+          Map.entry(Cause.REFUSES_ITSELF, "{p} rejects its own ballots"),
+          Map.entry(Cause.ROUNDS_ALIKE, "{p}'s rounds keep failing"),
+          Map.entry(Cause.DONE_OVERWRITTEN, "{p}'s min() didn't rise after a lower done number"));
 
   /** General headlines for the other rules, used if nothing more specific is short enough. */
   private static final Map<String, String> FALLBACK_BY_RULE =
@@ -154,8 +152,8 @@ public final class ViolationHeadline {
    * Causes in which two operations were confused. They make a better headline than the wrong result
    * that followed.
    */
-  private static final Set<String> ID_MIXUP_CAUSES =
-      Set.of(Cause.NUMBER_REUSED.id(), Cause.RENUMBERED.id(), Cause.TAKEN_FOR_ANOTHER.id());
+  private static final Set<Cause> ID_MIXUP_CAUSES =
+      Set.of(Cause.NUMBER_REUSED, Cause.RENUMBERED, Cause.TAKEN_FOR_ANOTHER);
 
   private ViolationHeadline() {}
 
@@ -189,7 +187,7 @@ public final class ViolationHeadline {
     TraceIndex index = new TraceIndex(trace);
     Optional<String> briefSummary =
         Optional.of(finding.summary().brief()).filter(not(String::isEmpty));
-    Optional<String> preferred = lookUpRule(PREFERRED_BY_RULE, finding.rule(), finding, index);
+    Optional<String> preferred = lookUpRule(PREFERRED_BY_RULE, finding.ruleId(), finding, index);
     if (preferred.isPresent()) {
       return briefSummary.orElse(preferred.get());
     }
@@ -201,13 +199,12 @@ public final class ViolationHeadline {
   }
 
   private static Optional<String> describeCause(Finding finding, TraceIndex index) {
-    String cause = finding.cause();
-    if (cause == null) {
-      return Optional.empty();
-    }
-    // The cause may also be the id of another rule that was violated earlier.
-    return lookUp(BY_CAUSE, cause, finding, index)
-        .or(() -> lookUpRule(PREFERRED_BY_RULE, cause, finding, index));
+    return switch (finding.cause()) {
+      case null -> Optional.empty();
+      case Cause cause -> lookUp(BY_CAUSE, cause, finding, index);
+      case ViolationCause.EarlierViolation(String ruleId) ->
+          lookUpRule(PREFERRED_BY_RULE, ruleId, finding, index);
+    };
   }
 
   /**
@@ -226,11 +223,12 @@ public final class ViolationHeadline {
   }
 
   private static Optional<String> describeRule(Finding finding, TraceIndex index) {
-    Optional<String> forStore = lookUpRule(STORE_FALLBACK_BY_RULE, finding.rule(), finding, index);
+    Optional<String> forStore =
+        lookUpRule(STORE_FALLBACK_BY_RULE, finding.ruleId(), finding, index);
     if (forStore.isPresent() && StoreChecks.hasClients(index.header)) {
       return forStore;
     }
-    return lookUpRule(FALLBACK_BY_RULE, finding.rule(), finding, index)
+    return lookUpRule(FALLBACK_BY_RULE, finding.ruleId(), finding, index)
         .or(() -> ruleTitle(finding).filter(ViolationHeadline::fits));
   }
 
@@ -252,15 +250,15 @@ public final class ViolationHeadline {
    */
   private static Optional<String> lookUpRule(
       Map<String, String> templates, String ruleId, Finding finding, TraceIndex index) {
-    return finding.law() == null ? lookUp(templates, ruleId, finding, index) : Optional.empty();
+    return finding.isDeclared() ? Optional.empty() : lookUp(templates, ruleId, finding, index);
   }
 
   /**
    * Fills in the template with this id; empty if there is none, or if it needs a node and the
    * violation blames none.
    */
-  private static Optional<String> lookUp(
-      Map<String, String> templates, String id, Finding finding, TraceIndex index) {
+  private static <K> Optional<String> lookUp(
+      Map<K, String> templates, K id, Finding finding, TraceIndex index) {
     return Optional.ofNullable(templates.get(id))
         .filter(template -> finding.peer() >= 0 || !template.contains("{p}"))
         .map(template -> template.replace("{p}", index.name(finding.peer())));
@@ -272,8 +270,8 @@ public final class ViolationHeadline {
    */
   private static Optional<String> describeWrongResult(Finding finding, TraceIndex index) {
     if ((finding.kind() != Kind.WRONG_ANSWER
-            && (finding.kind() != Kind.REPEATED || finding.law() != null))
-        || (finding.cause() != null && ID_MIXUP_CAUSES.contains(finding.cause()))
+            && (finding.kind() != Kind.REPEATED || finding.isDeclared()))
+        || finding.hasAnyCause(ID_MIXUP_CAUSES)
         || !(index.event(finding.at()).orElse(null) instanceof Return wrong)) {
       return Optional.empty();
     }

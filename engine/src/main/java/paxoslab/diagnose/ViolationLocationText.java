@@ -40,7 +40,7 @@ record ViolationLocationText(Finding finding, TraceIndex index) {
   String text() {
     String line = finding.line();
     // The trace of a run that hit its limits ends long before the run did.
-    boolean cutOff = finding.law() == null && finding.rule().equals(HostRules.RUN_LIMITS.id());
+    boolean cutOff = !finding.isDeclared() && finding.violates(HostRules.RUN_LIMITS);
     if (finding.at() == TraceEvent.NONE || cutOff) {
       return Objects.requireNonNullElse(line, "");
     } else if (line == null) {
@@ -86,7 +86,7 @@ record ViolationLocationText(Finding finding, TraceIndex index) {
    * Law}), the event comes from the violation's text instead.
    */
   private boolean wasFoundByReplay(int event) {
-    return finding.law() == null && finding.origin().event() == event;
+    return !finding.isDeclared() && finding.origin().event() == event;
   }
 
   private String suffixWithAnchor(Anchor anchor) {
@@ -104,12 +104,12 @@ record ViolationLocationText(Finding finding, TraceIndex index) {
   }
 
   private String suffixWithoutAnchor() {
-    if (LineLabel.isTaskViolation(finding) && finding.rule().equals(HostRules.TASK_LEAK.id())) {
+    if (LineLabel.isTaskViolation(finding) && finding.violates(HostRules.TASK_LEAK)) {
       // The tasks are counted at the end, whichever event explains them.
       return ", after event " + lastEventId();
     } else if (LineLabel.isTaskViolation(finding)) {
       // A task's failure is not an event, so the violation refers to an earlier one.
-      boolean thrown = finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
+      boolean thrown = finding.violates(HostRules.EXCEPTION_ESCAPED);
       boolean handling =
           thrown && violationEventIsEvidence() && !appearsAtOtherNode() && !isOutput(finding.at());
       return (handling ? ", at event " : ", after event ") + finding.at();

@@ -72,11 +72,11 @@ final class CheckingRecorder implements Consumer<TraceEvent> {
   }
 
   private void onFinding(Finding finding) {
-    if (finding.rule().equals(warningOnlyRule)) {
+    if (finding.ruleId().equals(warningOnlyRule)) {
       findings.add(finding.asAdvice());
       return;
     }
-    if (!isEnabled(finding.rule())) {
+    if (!isEnabled(finding.ruleId())) {
       return;
     }
     findings.add(finding);

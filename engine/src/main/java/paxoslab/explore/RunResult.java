@@ -40,6 +40,6 @@ public record RunResult(
   }
 
   boolean violates(String rule) {
-    return failure().filter(finding -> finding.rule().equals(rule)).isPresent();
+    return failure().filter(finding -> finding.ruleId().equals(rule)).isPresent();
   }
 }

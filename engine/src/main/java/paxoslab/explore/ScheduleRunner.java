@@ -135,7 +135,7 @@ public final class ScheduleRunner {
    * ballot.
    */
   public ShrinkResult findShortest(RunResult failing) {
-    String rule = failing.failure().orElseThrow().rule();
+    String rule = failing.failure().orElseThrow().ruleId();
     long seed = failing.trace().header().seed();
     EventBudget budget = new EventBudget(2 * Shrinker.DEFAULT_BUDGET_EVENTS, work::total);
     ShrinkResult best = Shrinker.shrink(experimentFor(failing.trace()), failing, budget);

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.sim.Choices;
@@ -56,8 +57,8 @@ public final class Shrinker {
   private static final int MAX_CHUNKS = 16;
 
   /** Rules that depend on the test's expectations, and so don't apply once a step is omitted. */
-  private static final Set<String> EXPECTATION_RULES =
-      Set.of(Rules.LESSON.id(), HostRules.TASK_LEAK.id(), HostRules.DETERMINISTIC.id());
+  private static final Set<RuleEntry> EXPECTATION_RULES =
+      Set.of(Rules.LESSON, HostRules.TASK_LEAK, HostRules.DETERMINISTIC);
 
   /**
    * Matches the start of the key of any step or random choice that makes a node or link fail, such
@@ -162,7 +163,7 @@ public final class Shrinker {
    * a safety rule (HARD), but not for a missed limit (BOUND).
    */
   public static boolean mayOmitSteps(Finding violation) {
-    return violation.severity() == Severity.HARD && !EXPECTATION_RULES.contains(violation.rule());
+    return violation.severity() == Severity.HARD && !violation.violatesAny(EXPECTATION_RULES);
   }
 
   /** Tries every kind of change in large chunks before any kind in small ones. */
@@ -372,7 +373,7 @@ public final class Shrinker {
    * same cause.
    */
   private boolean failsTheSameWay(RunResult attempt) {
-    if (!attempt.violates(violation.rule())) {
+    if (!attempt.violates(violation.ruleId())) {
       return false;
     }
     Finding failure = attempt.failure().orElseThrow();

@@ -226,7 +226,7 @@ public final class FaultTrial {
     private Noticed by(Finding finding) {
       // A law that is only noted in this lesson has cost the faulty peer nothing yet.
       boolean costs = finding.severity() != Severity.ADVICE;
-      if (finding.rule().equals(fault.rule()) && (costs || fault.severity() == Severity.ADVICE)) {
+      if (finding.ruleId().equals(fault.rule()) && (costs || fault.severity() == Severity.ADVICE)) {
         return Noticed.BY_ITS_RULE;
       }
       return switch (finding.severity()) {

@@ -86,7 +86,7 @@ record ChangedReply(
                 "; %s would be consistent with the other results".formatted(Brief.of(firstResult)));
     return withText(violation, diagnosis, remark)
         .at(operation.result().id(), lastReply.from())
-        .because(Cause.REPEATED_READ.id())
+        .because(Cause.REPEATED_READ)
         .shownBy(evidence.stream().sorted().toList(), lastReply.at())
         .marking(replyEvents.stream().sorted().toList());
   }

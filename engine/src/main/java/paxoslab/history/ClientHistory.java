@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.RuleEntry;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -153,7 +154,14 @@ public final class ClientHistory {
     TraceEvent blamedEvent = blamedRequest == null ? reply : blamedRequest;
     int peer = blamedRequest == null ? result.peer() : blamedRequest.from();
     String sourceLine = blamedEvent == null ? null : blamedEvent.at();
-    return new Finding(rule.id(), rule.severity(), result.id(), peer, text, evidenceIds, sourceLine)
+    return new Finding(
+            new ViolatedRule.BuiltIn(rule),
+            rule.severity(),
+            result.id(),
+            peer,
+            text,
+            evidenceIds,
+            sourceLine)
         .with(Facts.NONE.withValues(stringValues(evidence, result), List.of()));
   }
 

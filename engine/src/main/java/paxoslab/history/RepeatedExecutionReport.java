@@ -123,7 +123,7 @@ record RepeatedExecutionReport(
         .createViolation(onceRule, wrongOperation, lastRetry, text, evidence)
         .saying(text, List.of(new Step(lastRetry.id(), retryText), resultStep()))
         .headed(headline)
-        .because(Cause.RENUMBERED.id())
+        .because(Cause.RENUMBERED)
         .marking(highlightedEvents(repeated, evidence, lastRetry, wrongOperation.result()));
   }
 

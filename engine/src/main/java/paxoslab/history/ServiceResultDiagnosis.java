@@ -241,6 +241,6 @@ final class ServiceResultDiagnosis extends WrongResultDiagnosis {
         .followedBy("%s completed although %s".formatted(history.describe(operation), reason))
         .at(eventId, blamedClient)
         .shownBy(finding.evidence(), sourceLine)
-        .because(Cause.MADE_UP.id());
+        .because(Cause.MADE_UP);
   }
 }

@@ -7,6 +7,7 @@ import paxoslab.api.Fate;
 import paxoslab.api.Request;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.wire.Value;
 
 /**
@@ -174,15 +175,15 @@ public sealed interface Effect {
    * @param where the student's method and line ({@code PaxosPeer.start, PaxosPeer.java:41}), or
    *     null
    * @param stack the student's frames, innermost first
-   * @param cause the id of a {@link Cause}, or null
+   * @param cause null if it is not known
    * @param delivery the request whose handler was running, as in {@link SendReply}; -1 for none
    */
   record Fault(
-      String rule,
+      RuleEntry rule,
       String text,
       @Nullable String where,
       List<String> stack,
-      @Nullable String cause,
+      @Nullable Cause cause,
       int delivery)
       implements Effect {
     public Fault {
@@ -191,11 +192,11 @@ public sealed interface Effect {
 
     /** A fault outside any handler. */
     public Fault(
-        String rule,
+        RuleEntry rule,
         String text,
         @Nullable String where,
         List<String> stack,
-        @Nullable String cause) {
+        @Nullable Cause cause) {
       this(rule, text, where, stack, cause, /* delivery= */ -1);
     }
 
@@ -204,13 +205,13 @@ public sealed interface Effect {
     }
 
     /** A fault of which no more is known than the rule. */
-    public Fault(String rule, String text, @Nullable String where, List<String> stack) {
+    public Fault(RuleEntry rule, String text, @Nullable String where, List<String> stack) {
       this(rule, text, where, stack, null);
     }
 
     /** The peers have filled the memory. */
     public static Fault ofMemory(String text, @Nullable String where, List<String> stack) {
-      return new Fault(HostRules.RUN_LIMITS.id(), text, where, stack, Cause.MEMORY_FILLED.id());
+      return new Fault(HostRules.RUN_LIMITS, text, where, stack, Cause.MEMORY_FILLED);
     }
   }
 }

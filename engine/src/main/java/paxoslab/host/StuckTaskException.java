@@ -1,7 +1,7 @@
 package paxoslab.host;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Set;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
@@ -11,6 +11,9 @@ import paxoslab.rules.RuleEntry;
  * watchdog.
  */
 public final class StuckTaskException extends RuntimeException {
+  /** The causes of a task that was stuck: to see it again takes seconds. */
+  public static final Set<Cause> CAUSES = Set.of(Cause.NEVER_WAITS, Cause.JDK_LOCK);
+
   private static final String RUNS_ON =
       "code runs too long, or blocks its thread, without waiting in virtual time";
   private static final String HOLDS_LOCK =
@@ -32,13 +35,7 @@ public final class StuckTaskException extends RuntimeException {
     Cause cause = holdsLock ? Cause.JDK_LOCK : Cause.NEVER_WAITS;
     String where = frames.isEmpty() ? null : frames.get(0);
     String text = holdsLock ? HOLDS_LOCK : RUNS_ON;
-    return new StuckTaskException(
-        host, new Effect.Fault(rule.id(), text, where, frames, cause.id()));
-  }
-
-  /** True if a finding's cause is a task that was stuck: to see it again takes seconds. */
-  public static boolean isCause(@Nullable String cause) {
-    return Cause.NEVER_WAITS.id().equals(cause) || Cause.JDK_LOCK.id().equals(cause);
+    return new StuckTaskException(host, new Effect.Fault(rule, text, where, frames, cause));
   }
 
   public Host host() {

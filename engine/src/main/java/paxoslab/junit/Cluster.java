@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import paxoslab.api.Fate;
 import paxoslab.explore.Adversary;
 import paxoslab.host.Stimulus;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.scenario.FirstUndecided;
 import paxoslab.scenario.PendingProposal;
@@ -214,7 +215,7 @@ public final class Cluster extends LessonNetwork {
     }
     supervisor.check();
     FirstUndecided first = new FirstUndecided(world(), supervisor.events(), from, to, peers);
-    player.await(first, bound, Rules.DECIDES_AFTER_HEAL.id());
+    player.await(first, bound, Rules.DECIDES_AFTER_HEAL);
   }
 
   /**
@@ -225,7 +226,7 @@ public final class Cluster extends LessonNetwork {
     for (PendingProposal proposal : PendingProposal.all(world(), supervisor)) {
       player.runUnconditionally(() -> world.watch(proposal.instance()));
       if (!proposal.getAsBoolean()) {
-        await(proposal, Rules.DECIDES_AFTER_HEAL.id());
+        await(proposal, Rules.DECIDES_AFTER_HEAL);
       }
     }
   }
@@ -241,13 +242,11 @@ public final class Cluster extends LessonNetwork {
   /** Waits until min has reached this number at each peer that is alive. */
   public void awaitMin(int min) {
     player.await(
-        new MinReachedCondition(world(), min, names),
-        player.bounds().min(),
-        Rules.MIN_PROGRESS.id());
+        new MinReachedCondition(world(), min, names), player.bounds().min(), Rules.MIN_PROGRESS);
   }
 
   /** Waits for a condition, within the lesson's bound for decisions. */
-  private void await(WaitCondition awaited, String rule) {
+  private void await(WaitCondition awaited, RuleEntry rule) {
     player.await(awaited, player.bounds().decide(), rule);
   }
 
@@ -259,7 +258,7 @@ public final class Cluster extends LessonNetwork {
   public void awaitAccepted(int seq, int peers) {
     await(
         new AcceptedCondition(supervisor().events(), seq, peers, majority()),
-        Rules.DECIDES_AFTER_HEAL.id());
+        Rules.DECIDES_AFTER_HEAL);
   }
 
   /** Expects that the decision of an instance is this value. */

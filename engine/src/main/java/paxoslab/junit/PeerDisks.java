@@ -59,7 +59,7 @@ public final class PeerDisks {
   public void expectSyncs(int since, int atMost) {
     List<Disk> newSyncs = syncsAfter(since);
     if (newSyncs.size() > atMost && !player.isPartial()) {
-      Finding violation = supervisor.finding(Rules.SYNC_BUDGET.id(), "");
+      Finding violation = supervisor.finding(Rules.SYNC_BUDGET, "");
       supervisor.fail(
           new Spending(supervisor.header(), supervisor.events(), Spending.Resource.SYNCS, newSyncs)
               .explain(violation, newSyncs.size(), atMost, /* limitUnits= */ 0));
@@ -121,7 +121,7 @@ public final class PeerDisks {
             unit,
             limit);
     Finding violation =
-        supervisor.finding(Rules.VALUES_RELEASED.id(), text, peer).because(Cause.RECORD_KEPT.id());
+        supervisor.finding(Rules.VALUES_RELEASED, text, peer).because(Cause.RECORD_KEPT);
     supervisor.fail(
         new DiskLeak(supervisor.header(), supervisor.events()).explain(violation, sizeOfWrite));
   }

@@ -2,6 +2,7 @@ package paxoslab.junit;
 
 import java.util.List;
 import paxoslab.rules.Cause;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.StoreRules;
 import paxoslab.scenario.Supervisor;
 import paxoslab.trace.Finding;
@@ -33,7 +34,7 @@ final class ReplyWithoutMajority {
         completingReply = latestReply;
       }
     }
-    String rule = StoreRules.KV_LINEARIZABLE.id();
+    RuleEntry rule = StoreRules.KV_LINEARIZABLE;
     if (completingReply == null || lastResult == null) {
       return supervisor.finding(
           rule, "a client's operation completed although it had received no reply.", client);
@@ -46,6 +47,6 @@ final class ReplyWithoutMajority {
         .finding(rule, text)
         .at(lastResult.id(), completingReply.from())
         .shownBy(List.of(completingReply.id(), lastResult.id()), completingReply.at())
-        .because(Cause.ANSWERED_EARLY.id());
+        .because(Cause.ANSWERED_EARLY);
   }
 }

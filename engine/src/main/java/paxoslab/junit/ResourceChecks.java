@@ -79,8 +79,7 @@ final class ResourceChecks {
   void expectPeerCalls(long since, long atMost, int units, Set<Integer> free, String reason) {
     long used = world.remoteCalls() - since - free.size();
     if (used > atMost && !player.isPartial()) {
-      Finding violation =
-          supervisor.finding(Rules.RPC_BUDGET.id(), reason).because(Cause.FLOOD.id());
+      Finding violation = supervisor.finding(Rules.RPC_BUDGET, reason).because(Cause.FLOOD);
       supervisor.expectationFailed(
           callsSince(since).withFreeDoneNumbers(free).explain(violation, used, atMost, units));
     }
@@ -98,7 +97,7 @@ final class ResourceChecks {
       supervisor.expectationFailed(
           new TaskLeak(supervisor.header(), supervisor.events())
               .explain(
-                  supervisor.finding(HostRules.TASK_LEAK.id(), sentence),
+                  supervisor.finding(HostRules.TASK_LEAK, sentence),
                   tasksByCount.getOrDefault(before, List.of()),
                   supervisor.waitingTasks()));
     }
@@ -158,7 +157,7 @@ final class ResourceChecks {
   }
 
   private Finding memoryWarning(int server, String growth, Effect.MemorySize memory) {
-    Finding warning = supervisor.finding(Rules.MEMORY_BOUNDED.id(), growth, server);
+    Finding warning = supervisor.finding(Rules.MEMORY_BOUNDED, growth, server);
     Effect.Holder largest = memory.largest();
     if (largest == null || largest.field().isEmpty()) {
       return warning;
@@ -205,7 +204,7 @@ final class ResourceChecks {
     if (used <= atMost || player.isPartial()) {
       return Optional.empty();
     }
-    Finding violation = supervisor.finding(LabRules.MESSAGE_BUDGET.id(), "");
+    Finding violation = supervisor.finding(LabRules.MESSAGE_BUDGET, "");
     return Optional.of(callsSince(since).explain(violation, used, atMost, /* limitUnits= */ 0));
   }
 
@@ -238,7 +237,7 @@ final class ResourceChecks {
       Optional<Effect.Holds> held = world.audit(server, audit);
       supervisor.check();
       if (held.isPresent()) {
-        Finding violation = supervisor.finding(rule.id(), "", server);
+        Finding violation = supervisor.finding(rule, "", server);
         return Optional.of(
             new ValueLeak(supervisor.header(), supervisor.events(), violation, held.get())
                 .explain(supervisor.waitingTasks().get(server), world.now()));

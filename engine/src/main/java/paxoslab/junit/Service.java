@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.resources.Spending;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.scenario.Measurement;
 import paxoslab.scenario.TwinCheck;
@@ -50,7 +51,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   final Cluster cluster;
 
   /** The rule that is violated if an operation doesn't complete in time. */
-  private final String progressRuleId;
+  private final RuleEntry progressRule;
 
   private final Map<Class<?>, SentRecords<?>> sentByType = new HashMap<>();
   private final DiskRecords disks;
@@ -67,22 +68,18 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   private int eventsAtLastSuccess;
 
   Service(Cluster cluster, SearchSpace searchSpace, Class<C> type) {
-    this(
-        cluster,
-        LabRules.PROGRESS.id(),
-        searchSpace,
-        node -> new ServiceClient<>(cluster, node, type));
+    this(cluster, LabRules.PROGRESS, searchSpace, node -> new ServiceClient<>(cluster, node, type));
   }
 
   /** Creates a service whose clients are made from their node numbers by {@code clientFactory}. */
   Service(
       Cluster cluster,
-      String progressRuleId,
+      RuleEntry progressRule,
       @Nullable SearchSpace searchSpace,
       IntFunction<ServiceClient<C>> clientFactory) {
     super(cluster);
     this.cluster = cluster;
-    this.progressRuleId = progressRuleId;
+    this.progressRule = progressRule;
     this.searchSpace = searchSpace;
     this.disks = new DiskRecords(supervisor.events());
     this.resources = cluster.resources();
@@ -347,7 +344,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   /** As {@link #await(List)}, but adds {@code extra} to each operation's time limit. */
   void await(List<? extends ServiceClient<?>> awaited, Duration extra) {
     player.await(
-        new ClientsIdleCondition(awaited), player.bounds().decide().plus(extra), progressRuleId);
+        new ClientsIdleCondition(awaited), player.bounds().decide().plus(extra), progressRule);
   }
 
   /**
@@ -357,7 +354,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
   public void expectComplete(Duration waited) {
     ClientsIdleCondition allIdle = new ClientsIdleCondition(clients);
     if (!allIdle.getAsBoolean() && !player.isPartial()) {
-      supervisor.missed(progressRuleId, waited, allIdle, /* began= */ 0, /* busy= */ false);
+      supervisor.missed(progressRule, waited, allIdle, /* began= */ 0, /* busy= */ false);
     }
   }
 
@@ -395,7 +392,7 @@ public sealed class Service<C> extends LessonNetwork permits Store {
 
   /** A failed expectation. Its question is also the key by which the report groups it. */
   Finding failure(String message, String question) {
-    Finding failure = supervisor.finding(Rules.LESSON.id(), message);
+    Finding failure = supervisor.finding(Rules.LESSON, message);
     return failure.by(Rules.LESSON.asks(question)).with(failure.facts().withKey(question));
   }
 

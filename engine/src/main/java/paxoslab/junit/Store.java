@@ -28,7 +28,7 @@ public final class Store extends Service<KvClient> {
   private int eventsRead;
 
   Store(Cluster cluster) {
-    super(cluster, StoreRules.KV_PROGRESS.id(), null, node -> new Client(cluster, node));
+    super(cluster, StoreRules.KV_PROGRESS, null, node -> new Client(cluster, node));
   }
 
   @Override

@@ -125,10 +125,10 @@ final class CandidateCauses {
             .filter(suspect -> suspect.node() == failure.peer())
             .findFirst()
             .map(suspect -> suspect.violation().get());
-    if (wrongIndex.isPresent() && Cause.BAD_INDEX.id().equals(failure.cause())) {
+    if (wrongIndex.isPresent() && failure.hasCause(Cause.BAD_INDEX)) {
       return withException(wrongIndex.get(), failure);
     }
-    if (Cause.MADE_UP.id().equals(failure.cause())) {
+    if (failure.hasCause(Cause.MADE_UP)) {
       return failure; // The client returned a result that no reply had.
     }
     TraceEvent symptom = run.event(failure.at()).orElse(null);
@@ -153,7 +153,7 @@ final class CandidateCauses {
         .followedBy("Then " + exception.sentence().text())
         .at(lastId, cause.peer())
         .shownBy(cause.evidence(), exception.where())
-        .because(cause.rule());
+        .causedBy(cause);
   }
 
   /** The client operation that a failure is about. The symptom is the event of the failure. */

@@ -207,8 +207,7 @@ public record InstalledLab(
    * again. Facts about rejected requests and about writes lost in a crash are added.
    */
   public List<Finding> withCauses(List<Finding> findings, Header header, List<TraceEvent> run) {
-    boolean allAreInvariantViolations =
-        findings.stream().allMatch(finding -> finding.law() != null);
+    boolean allAreInvariantViolations = findings.stream().allMatch(finding -> finding.isDeclared());
     if (allAreInvariantViolations) {
       return findings;
     }

@@ -32,7 +32,7 @@ public record RejectionContext(String text, List<Moment> evidence) {
     // After a warning the run continued, so its end says nothing about that operation.
     if (finding.severity() == Severity.ADVICE
         || finding.kind() != Finding.Kind.PROGRESS
-        || CAUSES.stream().noneMatch(cause -> cause.id().equals(finding.cause()))) {
+        || !finding.hasAnyCause(CAUSES)) {
       return finding;
     }
     Optional<String> client =

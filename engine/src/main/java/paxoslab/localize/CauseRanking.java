@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
 import paxoslab.api.PrepareArgs;
@@ -358,10 +357,9 @@ final class CauseRanking {
    */
   private static Predicate<Finding> violates(RuleEntry... rules) {
     return finding ->
-        finding.law() == null
-            && Stream.of(rules)
-                .map(RuleEntry::id)
-                .anyMatch(rule -> rule.equals(finding.rule()) || rule.equals(finding.cause()));
+        !finding.isDeclared()
+            && (finding.violates(rules)
+                || finding.causingRule().filter(List.of(rules)::contains).isPresent());
   }
 
   /**
@@ -369,7 +367,7 @@ final class CauseRanking {
    * examination of the stopped run.
    */
   private static Predicate<Finding> hasCause(Cause... causes) {
-    return finding -> Stream.of(causes).anyMatch(cause -> cause.id().equals(finding.cause()));
+    return finding -> finding.hasCause(causes);
   }
 
   private static Predicate<Finding> missedDeadline() {

@@ -144,7 +144,7 @@ final class MistakenOperation {
                     .formatted(server, describe(request))))
         .headed(headline)
         .at(run.finding.at(), reused ? request.from() : wrongReply.from())
-        .because((reused ? Cause.NUMBER_REUSED : Cause.TAKEN_FOR_ANOTHER).id())
+        .because((reused ? Cause.NUMBER_REUSED : Cause.TAKEN_FOR_ANOTHER))
         .shownBy(
             FailedRun.mergeEventIds(
                 run.finding.evidence(),

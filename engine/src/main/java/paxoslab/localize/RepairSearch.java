@@ -56,7 +56,7 @@ final class RepairSearch {
     int events = trace.length();
     boolean isNewSearch = !repairsByBug.containsKey(bug) && events <= MAX_SEARCHED_EVENTS;
     if (isNewSearch) {
-      repairsByBug.put(bug, findRepairs(test, finding.rule(), events + EXTRA_EVENTS));
+      repairsByBug.put(bug, findRepairs(test, finding.ruleId(), events + EXTRA_EVENTS));
     }
     Map<Integer, String> points = repairsByBug.getOrDefault(bug, Map.of());
     List<String> lines = points.values().stream().distinct().toList();

@@ -82,8 +82,6 @@ public final class RunInspector {
 
   /** Detects a handler that waits for a future that nothing will complete. */
   public Optional<Finding> findDeadlock() {
-    return state
-        .findStuckTask()
-        .filter(stuck -> stuck.rule().equals(HostRules.HANDLER_DEADLOCK.id()));
+    return state.findStuckTask().filter(stuck -> stuck.violates(HostRules.HANDLER_DEADLOCK));
   }
 }

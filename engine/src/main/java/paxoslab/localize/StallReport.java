@@ -8,8 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.SeqArgs;
 import paxoslab.check.restart.CrashExplainer;
@@ -61,8 +59,8 @@ final class StallReport {
   private static final int MIN_SLEEPS_PER_WAIT = 3;
 
   /** Causes that only say that a node has stopped sending, which a long sleep explains. */
-  private static final Set<String> STOPPED_SENDING_CAUSES =
-      ids(
+  private static final Set<Cause> STOPPED_SENDING_CAUSES =
+      Set.of(
           Cause.GAVE_UP,
           Cause.NO_PREPARE,
           Cause.CLIENT_IDLE,
@@ -71,8 +69,8 @@ final class StallReport {
           Cause.DONE_TOLD_ONCE);
 
   /** Causes that blame a message or its handler, so that it doesn't matter where tasks wait. */
-  private static final Set<String> MESSAGE_CAUSES =
-      ids(
+  private static final Set<Cause> MESSAGE_CAUSES =
+      Set.of(
           Cause.DONE_OVERWRITTEN,
           Cause.DONE_UNUSED,
           Cause.DONE_IGNORED,
@@ -118,19 +116,16 @@ final class StallReport {
         UndecidedInstance.awaitedBy(node, index, run.world().now())
             .filter(undecided ->
                 operation != null
-                    || (hasCause(Cause.DONE_UNCALLED) && undecided.seq() <= awaitedInstance))
+                    || (finding.hasCause(Cause.DONE_UNCALLED)
+                        && undecided.seq() <= awaitedInstance))
             .orElse(null);
     instance = blockingInstance == null ? awaitedInstance : blockingInstance.seq();
-  }
-
-  private static Set<String> ids(Cause... causes) {
-    return Stream.of(causes).map(Cause::id).collect(Collectors.toUnmodifiableSet());
   }
 
   /** True for a missed deadline, a task that waits forever, and a lab's invariant about either. */
   static boolean isStall(Finding finding) {
     boolean missedDeadline = finding.facts().waited() > 0;
-    boolean exceededLimitOfLab = finding.law() != null && finding.severity() == Severity.BOUND;
+    boolean exceededLimitOfLab = finding.isDeclared() && finding.severity() == Severity.BOUND;
     return missedDeadline || isStuck(finding) || exceededLimitOfLab;
   }
 
@@ -158,8 +153,8 @@ final class StallReport {
     Finding withTaskList = finding.with(finding.facts().withTasks(rows));
     // Unless an operation's chain of waits has ended at the client, that client isn't to blame.
     boolean clientOnlyWaits =
-        hasCause(Cause.SERVER_SILENT)
-            || hasCause(Cause.SERVER_REFUSES)
+        finding.hasCause(Cause.SERVER_SILENT)
+            || finding.hasCause(Cause.SERVER_REFUSES)
             || (operation != null && finding.cause() == null);
     return isAlreadyExplained() || clientOnlyWaits
         ? withTaskList
@@ -169,10 +164,11 @@ final class StallReport {
   /** True if an invariant, a crash or a wrong message explains the stall, with its own evidence. */
   private boolean isAlreadyExplained() {
     // A client that ignores an acknowledgement is best shown where it waits for the next one.
-    String cause = isClient(node) && hasCause(Cause.DONE_IGNORED) ? null : finding.cause();
-    return finding.law() != null
+    boolean clientIgnoresReply = isClient(node) && finding.hasCause(Cause.DONE_IGNORED);
+    return finding.isDeclared()
         || CrashExplainer.hasPersistenceCause(finding)
-        || (cause != null && (MESSAGE_CAUSES.contains(cause) || Rules.find(cause).isPresent()));
+        || (finding.hasAnyCause(MESSAGE_CAUSES) && !clientIgnoresReply)
+        || finding.causingRule().isPresent();
   }
 
   /** True for a live node that the test doesn't script. */
@@ -189,10 +185,6 @@ final class StallReport {
 
   private boolean isClient(int candidate) {
     return candidate >= run.header().peers();
-  }
-
-  private boolean hasCause(Cause cause) {
-    return cause.id().equals(finding.cause());
   }
 
   /** The tasks of a node that are worth listing, the most relevant first. */
@@ -256,7 +248,7 @@ final class StallReport {
           .noneMatch(group -> group.nodes().containsAll(List.of(call.from(), call.to())));
     }
     boolean carriesDoneNumber = call.msg() instanceof SeqArgs;
-    if (blockingInstance == null && finding.rule().equals(Rules.MIN_PROGRESS.id())) {
+    if (blockingInstance == null && finding.violates(Rules.MIN_PROGRESS)) {
       return carriesDoneNumber; // The test waits for min() to rise.
     }
     return !carriesDoneNumber && Messages.seq(call.msg()) == instance;
@@ -266,8 +258,7 @@ final class StallReport {
    * True if the node has stopped sending because of one sleep that takes much of the test's time.
    */
   private boolean sleepsTooLong(StalledTask task) {
-    return finding.cause() != null
-        && STOPPED_SENDING_CAUSES.contains(finding.cause())
+    return finding.hasAnyCause(STOPPED_SENDING_CAUSES)
         && task.relevance() == Relevance.DOES_AWAITED_WORK
         && task.sleepMicros() > finding.facts().waited() / MIN_SLEEPS_PER_WAIT;
   }
@@ -289,7 +280,7 @@ final class StallReport {
       result = result.followedBy(blockingInstance.text());
     }
     result = result.shownBy(List.copyOf(evidence), finding.where());
-    if (hasCause(Cause.DUEL)) {
+    if (finding.hasCause(Cause.DUEL)) {
       result = withBackoff(result);
     }
     if (isStuck(finding)) {
@@ -333,7 +324,7 @@ final class StallReport {
         "%s sleeps for %s".formatted(run.name(node), VirtualTime.format(task.sleepMicros()));
     return stall
         .saying(headline + ". " + stall.text(), stall.steps())
-        .because(Cause.LONG_SLEEP.id())
+        .because(Cause.LONG_SLEEP)
         .headed(headline);
   }
 

@@ -159,7 +159,7 @@ final class StoppedRun {
   /** Makes the first relevant earlier finding of this rule the cause of the violation. */
   Optional<Finding> blameEarlierFinding(RuleEntry rule, Predicate<Finding> isRelevant) {
     return state.findings().stream()
-        .filter(earlier -> earlier.rule().equals(rule.id()))
+        .filter(earlier -> earlier.violates(rule))
         .filter(isRelevant)
         .findFirst()
         .map(this::causedBy);
@@ -175,7 +175,7 @@ final class StoppedRun {
         .at(earlier.at(), earlier.peer())
         .saying(text, earlier.steps())
         .shownBy(earlier.evidence(), earlier.where())
-        .because(earlier.rule());
+        .causedBy(earlier);
   }
 
   // ---- causes that the events prove
@@ -193,7 +193,7 @@ final class StoppedRun {
       return Optional.empty();
     }
     // A budget counts only the calls between peers, so a client can't be the one that exceeds it.
-    boolean exceedsRpcBudget = finding.rule().equals(Rules.RPC_BUDGET.id());
+    boolean exceedsRpcBudget = finding.violates(Rules.RPC_BUDGET);
     int firstEvent = isFlooded() ? floodedSince : 0;
     return FloodDetector.detect(
         events,
@@ -232,8 +232,7 @@ final class StoppedRun {
   Finding withDiagnosis(Diagnosis diagnosis) {
     if (!finding.facts().budget().equals(Budget.NONE)) {
       // The table says more than a flood does, and the budget's own cause is about its period only.
-      boolean addsNothing =
-          diagnosis.cause() == Cause.FLOOD || !Cause.FLOOD.id().equals(finding.cause());
+      boolean addsNothing = diagnosis.cause() == Cause.FLOOD || !finding.hasCause(Cause.FLOOD);
       return addsNothing ? finding : Spending.withCause(finding, diagnosis);
     }
     Finding explained =
@@ -245,7 +244,7 @@ final class StoppedRun {
         explained
             .at(event, diagnosis.peer())
             .shownBy(evidence, diagnosis.where())
-            .because(diagnosis.cause().id());
+            .because(diagnosis.cause());
     String headline = diagnosis.headline();
     return headline == null ? explained : explained.headed(headline);
   }

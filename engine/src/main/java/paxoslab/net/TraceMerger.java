@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.sim.Journal;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -330,7 +331,7 @@ final class TraceMerger {
       int lastEvent = journal.next() - 1;
       violations.add(
           new Finding(
-                  failure.rule(),
+                  new ViolatedRule.BuiltIn(failure.rule()),
                   Severity.HARD,
                   lastEvent,
                   node,

@@ -47,9 +47,8 @@ record AdviceList(Palette palette, Hints hints) {
     Map<String, Seen> seen = new LinkedHashMap<>();
     // A law costs the lessons that are about it; there is no more to say of the others.
     Set<String> told =
-        grading.mistakes().stream().map(m -> m.finding().rule()).collect(Collectors.toSet());
-    if (grading.mistakes().stream()
-        .anyMatch(m -> Cause.SHARED_BALLOT.id().equals(m.finding().cause()))) {
+        grading.mistakes().stream().map(m -> m.finding().ruleId()).collect(Collectors.toSet());
+    if (grading.mistakes().stream().anyMatch(m -> m.finding().hasCause(Cause.SHARED_BALLOT))) {
       told.add(Rules.BALLOT_UNIQUE.id());
     }
     // A violated safety rule limits the points, so it is no mere warning.
@@ -61,10 +60,10 @@ record AdviceList(Palette palette, Hints hints) {
     for (LessonResult result : grading.results()) {
       for (SeedRun run : result.runs()) {
         for (Finding advice : run.advice()) {
-          if (!told.contains(advice.rule()) && !isWhyItFailed(advice, run)) {
+          if (!told.contains(advice.ruleId()) && !isWhyItFailed(advice, run)) {
             boolean elsewhere = result.lesson().lab() != null;
             seen.computeIfAbsent(
-                    advice.rule(), r -> new Seen(advice, elsewhere, new LinkedHashSet<>()))
+                    advice.ruleId(), r -> new Seen(advice, elsewhere, new LinkedHashSet<>()))
                 .lessons
                 .add(result.lesson().id());
           }
@@ -78,7 +77,7 @@ record AdviceList(Palette palette, Hints hints) {
   private static boolean isWhyItFailed(Finding advice, SeedRun run) {
     return run.failure()
         .filter(failure -> advice.at() == failure.at())
-        .filter(failure -> advice.rule().equals(failure.cause()))
+        .filter(failure -> failure.isCausedBy(advice))
         .isPresent();
   }
 
@@ -90,7 +89,7 @@ record AdviceList(Palette palette, Hints hints) {
         rule.map(r -> r.sentence() + r.section(" (") + (r.handout().isEmpty() ? "" : ")"))
             .orElse("");
     // These tests checked less than their titles say, so each one is named.
-    boolean namesAll = first.rule().equals(HostRules.SHORTENED_WAIT.id());
+    boolean namesAll = first.violates(HostRules.SHORTENED_WAIT);
     String ids = namesAll ? String.join(" ", seen.lessons) : ScoredBug.formatTestIds(seen.lessons);
     String lessons = alone ? "" : ", seen in " + ids;
     out.append("  ")
@@ -99,7 +98,7 @@ record AdviceList(Palette palette, Hints hints) {
                 2, CodeLines.appendLocation(hints.redact(first), first.where(), hints)))
         .append('\n');
     out.append("    ").append(LineWrap.hangingIndent(4, sentence)).append('\n');
-    out.append(palette.faint("    " + LineWrap.hangingIndent(4, first.rule() + lessons)))
+    out.append(palette.faint("    " + LineWrap.hangingIndent(4, first.ruleId() + lessons)))
         .append('\n');
     // A law: no correct peer breaks it.
     if (rule.isPresent() && rule.get().severity() != Severity.ADVICE) {

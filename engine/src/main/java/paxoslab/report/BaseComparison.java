@@ -45,7 +45,7 @@ public final class BaseComparison {
     if (failure.isBrief()
         || failure.finding().origin().proved()
         || SameBug.isProven(failure.finding())
-        || StuckTaskException.isCause(failure.finding().cause())
+        || failure.finding().hasAnyCause(StuckTaskException.CAUSES)
         || storeBugs.contains(bug)) {
       return;
     }

@@ -151,7 +151,7 @@ record BugList(
 
   private String bugHeadline(Mistake bug) {
     return hints.redact(
-        bug.finding().rule(), ViolationHeadline.wideText(bug.finding(), bug.told()));
+        bug.finding().ruleId(), ViolationHeadline.wideText(bug.finding(), bug.told()));
   }
 
   /**

@@ -85,7 +85,7 @@ record FailureBlock(RunAgain again, Hints hints, CodeLines code) {
             : ScoredBug.formatFailedSeeds(result.failedRuns(), tried)
                 + (tried < result.lesson().seeds() ? ", later ones were not run" : "");
     if (events == 0) {
-      return mistake.finding().rule().equals(HostRules.EXCEPTION_ESCAPED.id())
+      return mistake.finding().violates(HostRules.EXCEPTION_ESCAPED)
           ? "The exception came before the first event, so there is no trace to view or replay."
           : "";
     }
@@ -101,8 +101,7 @@ record FailureBlock(RunAgain again, Hints hints, CodeLines code) {
   /** Without this, a student takes the end of the stored trace for the end of the run. */
   private static String truncation(Mistake mistake) {
     int stored = mistake.told().length();
-    return mistake.finding().rule().equals(HostRules.RUN_LIMITS.id())
-            && stored < mistake.run().events()
+    return mistake.finding().violates(HostRules.RUN_LIMITS) && stored < mistake.run().events()
         ? String.format(Locale.ROOT, "; only the first %,d are stored", stored)
         : "";
   }

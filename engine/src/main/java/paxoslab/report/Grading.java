@@ -142,7 +142,7 @@ public record Grading(
   public boolean refused() {
     return !results.isEmpty()
         && passed() == 0
-        && mistakes().stream().allMatch(m -> m.finding().rule().equals(HostRules.REFUSED.id()));
+        && mistakes().stream().allMatch(m -> m.finding().violates(HostRules.REFUSED));
   }
 
   /** The results of each lab or part, by its name, in order. */

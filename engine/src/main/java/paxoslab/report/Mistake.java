@@ -14,6 +14,7 @@ import paxoslab.diagnose.Hints;
 import paxoslab.diagnose.RunFaults;
 import paxoslab.localize.BugKey;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
@@ -33,8 +34,8 @@ record Mistake(
     LessonResult first, SeedRun run, Trace told, Finding finding, List<LessonResult> lessons)
     implements ScoredBug {
   /** Mistakes that need only one sentence: nothing was played yet. */
-  private static final List<String> BRIEF_RULES =
-      List.of(HostRules.NOT_IMPLEMENTED.id(), HostRules.REFUSED.id());
+  private static final List<RuleEntry> BRIEF_RULES =
+      List.of(HostRules.NOT_IMPLEMENTED, HostRules.REFUSED);
 
   /** The mistakes in some lessons, in the order in which to fix them. */
   static List<Mistake> in(List<LessonResult> results) {
@@ -87,7 +88,7 @@ record Mistake(
                 .filter(r -> r.told().flatMap(Trace::failure).map(Finding::where).isPresent())
                 .toList());
     // Code that isn't written yet is begun with the first lesson, though it may name no line.
-    String rule = lessons.get(0).told().flatMap(Trace::failure).orElseThrow().rule();
+    String rule = lessons.get(0).told().flatMap(Trace::failure).orElseThrow().ruleId();
     boolean unwritten = rule.equals(HostRules.NOT_IMPLEMENTED.id());
     LessonResult earliest =
         unwritten ? lessons.get(0) : (named.isEmpty() ? preferFirstStep(candidates) : named).get(0);
@@ -149,7 +150,7 @@ record Mistake(
 
   /** True if a longer story would add nothing. */
   boolean isBrief() {
-    return BRIEF_RULES.contains(finding.rule());
+    return finding.violatesAny(BRIEF_RULES);
   }
 
   @Override

@@ -25,7 +25,8 @@ public record NotedViolation(String rule, String text, @Nullable String where, l
     for (SeedRun run : result.runs()) {
       for (Finding noted : run.notedViolations()) {
         byRule.putIfAbsent(
-            noted.rule(), new NotedViolation(noted.rule(), noted.text(), noted.line(), run.seed()));
+            noted.ruleId(),
+            new NotedViolation(noted.ruleId(), noted.text(), noted.line(), run.seed()));
       }
     }
     return List.copyOf(byRule.values());

@@ -115,7 +115,7 @@ public record ResultsFile(Path root, Function<LessonMethod, Optional<Path>> trac
   /** A finding as JSON; fields without a value are left out. */
   public static JsonObject finding(Finding finding) {
     JsonObject json = new JsonObject();
-    json.addProperty("rule", finding.rule());
+    json.addProperty("rule", finding.ruleId());
     json.addProperty("severity", finding.severity().name().toLowerCase(Locale.ROOT));
     json.addProperty("text", finding.text());
     if (finding.where() != null) {

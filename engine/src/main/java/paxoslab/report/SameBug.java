@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.localize.BugKey;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
@@ -29,21 +30,20 @@ enum SameBug {
    * majority.
    */
   WIDESPREAD_CAUSE((a, b) ->
-      haveSameCause(a, b) && (hasCause(a, Cause.STATE_EXPIRED) || hasCause(a, Cause.HALF_COUNTED))),
+      haveSameCause(a, b) && (a.hasCause(Cause.STATE_EXPIRED) || a.hasCause(Cause.HALF_COUNTED))),
 
   /** One line violates several rules for one cause, or one rule in several ways. */
-  SAME_LINE((a, b) -> haveSameLine(a, b) && (haveSameCause(a, b) || a.rule().equals(b.rule()))),
+  SAME_LINE((a, b) -> haveSameLine(a, b) && (haveSameCause(a, b) || a.hasSameRuleAs(b))),
 
   /** A peer that restores a wrong state from its disk goes on to violate many rules. */
   WRONG_RESTORE((a, b) ->
-      hasCause(a, Cause.RESTORED_WRONG)
-          && (haveSameCause(a, b) || hasCause(b, Cause.WRITTEN_WRONG))),
+      a.hasCause(Cause.RESTORED_WRONG) && (haveSameCause(a, b) || b.hasCause(Cause.WRITTEN_WRONG))),
 
   /** An endless loop at one line exceeds different limits in different tests. */
   SAME_LOOP((a, b) ->
       haveSameLine(a, b)
-          && (a.rule().equals(HostRules.BUSY_LOOP.id()) || hasCause(a, Cause.TOO_MANY_WAIT))
-          && b.rule().equals(HostRules.RUN_LIMITS.id())),
+          && (a.violates(HostRules.BUSY_LOOP) || a.hasCause(Cause.TOO_MANY_WAIT))
+          && b.violates(HostRules.RUN_LIMITS)),
 
   /** The same invariant of a lab, wherever it was violated. */
   SAME_LAW((a, b) ->
@@ -52,23 +52,21 @@ enum SameBug {
           && a.facts().key().equals(b.facts().key())),
 
   /** A wrong reply fails one test directly, and makes another test time out. */
-  CAUSE_AND_EFFECT((a, b) -> a.rule().equals(b.cause())),
+  CAUSE_AND_EFFECT((a, b) -> b.isCausedBy(a)),
 
   /**
    * One line reports a forgotten instance wrongly, which one test sees as a changed decision and
    * another as wrong forgetting.
    */
   HALF_FORGOTTEN((a, b) ->
-      haveSameLine(a, b)
-          && a.rule().equals(Rules.STABLE.id())
-          && b.rule().equals(Rules.FORGOTTEN_STAYS.id())),
+      haveSameLine(a, b) && a.violates(Rules.STABLE) && b.violates(Rules.FORGOTTEN_STAYS)),
 
   /**
    * A replay proved the cause of one violation. The other violates the same rule without a precise
    * cause, typically because its run was too long to replay.
    */
   PROVEN((a, b) ->
-      (b.cause() == null || hasCause(b, Cause.WRITE_LOST))
+      (b.cause() == null || b.hasCause(Cause.WRITE_LOST))
           && violateRelatedRules(a, b)
           && isProven(a)),
 
@@ -77,28 +75,28 @@ enum SameBug {
    * a vote.
    */
   SAME_MISCOUNT((a, b) ->
-      hasCause(a, Cause.NO_COUNTED)
-          && a.rule().equals(b.rule())
+      a.hasCause(Cause.NO_COUNTED)
+          && a.hasSameRuleAs(b)
           && (b.cause() == null
-              || hasCause(b, Cause.HALF_COUNTED)
-              || hasCause(b, Cause.MISCOUNTED)
-              || hasCause(b, Cause.NO_COUNTED))),
+              || b.hasCause(Cause.HALF_COUNTED)
+              || b.hasCause(Cause.MISCOUNTED)
+              || b.hasCause(Cause.NO_COUNTED))),
 
   /**
    * Both violate the same rule about comparing ballots or values, without a known cause. Their
    * lines may differ, because a replay finds the wrong comparison only in a short run.
    */
-  SAME_COMPARISON((a, b) ->
-      a.cause() == null && b.cause() == null && a.rule().equals(b.rule()) && isComparison(a)),
+  SAME_COMPARISON(
+      (a, b) -> a.cause() == null && b.cause() == null && a.hasSameRuleAs(b) && isComparison(a)),
 
   /** A done value that is never sent has no source line, but has several symptoms. */
   DONE_NOT_DELIVERED(
-      (a, b) -> a.rule().equals(b.rule()) && a.where() == null && isUnsent(a) && isUnsent(b)),
+      (a, b) -> a.hasSameRuleAs(b) && a.where() == null && isUnsent(a) && isUnsent(b)),
 
   /** Without other evidence, a violation that has no line joins another one of the same rule. */
   NO_LINE((a, b) ->
-      a.rule().equals(b.rule())
-          && !a.rule().equals(Rules.LESSON.id())
+      a.hasSameRuleAs(b)
+          && !a.violates(Rules.LESSON)
           && a.where() == null
           && (a.cause() == null || b.where() == null));
 
@@ -113,20 +111,16 @@ enum SameBug {
           Cause.WRITE_MISAPPLIED);
 
   /** The reasons why a peer's done doesn't reach the others, so that their min() doesn't rise. */
-  private static final Set<String> UNDELIVERED_DONE_CAUSES =
-      Set.of(Cause.DONE_UNSENT.id(), Cause.DONE_LOST.id());
+  private static final Set<Cause> UNDELIVERED_DONE_CAUSES =
+      Set.of(Cause.DONE_UNSENT, Cause.DONE_LOST);
 
   /** The rules that a peer violates by a wrong comparison, even if it has lost no state. */
-  private static final Set<String> COMPARISON_RULES =
-      Set.of(
-          Rules.PROMISE_KEPT.id(),
-          Rules.PROMISE_RISES.id(),
-          Rules.CHOOSE_BELIEVED.id(),
-          Rules.VALUE_ADOPTED.id());
+  private static final Set<RuleEntry> COMPARISON_RULES =
+      Set.of(Rules.PROMISE_KEPT, Rules.PROMISE_RISES, Rules.CHOOSE_BELIEVED, Rules.VALUE_ADOPTED);
 
   /** An acceptor that has lost its state breaks any of these. */
-  private static final Set<String> PROMISE_RULES =
-      Set.of(Rules.PROMISE_RISES.id(), Rules.PROMISE_HONEST.id(), Rules.PROMISE_KEPT.id());
+  private static final Set<RuleEntry> PROMISE_RULES =
+      Set.of(Rules.PROMISE_RISES, Rules.PROMISE_HONEST, Rules.PROMISE_KEPT);
 
   private final BiPredicate<Finding, Finding> heuristic;
 
@@ -149,7 +143,7 @@ enum SameBug {
   }
 
   private static boolean violatesLabInvariant(Finding finding) {
-    return finding.law() != null && !finding.rule().equals(Rules.LESSON.id());
+    return finding.isDeclared() && !finding.violates(Rules.LESSON);
   }
 
   private static boolean isMissedLimit(Finding finding) {
@@ -173,23 +167,18 @@ enum SameBug {
   }
 
   private static boolean violateRelatedRules(Finding a, Finding b) {
-    return a.rule().equals(b.rule()) || PROMISE_RULES.containsAll(List.of(a.rule(), b.rule()));
-  }
-
-  private static boolean hasCause(Finding finding, Cause cause) {
-    return cause.id().equals(finding.cause());
+    return a.hasSameRuleAs(b) || (a.violatesAny(PROMISE_RULES) && b.violatesAny(PROMISE_RULES));
   }
 
   static boolean isProven(Finding finding) {
-    return PROVEN_CAUSES.stream().anyMatch(cause -> hasCause(finding, cause));
+    return finding.hasAnyCause(PROVEN_CAUSES);
   }
 
   private static boolean isComparison(Finding finding) {
-    return COMPARISON_RULES.contains(finding.rule());
+    return finding.violatesAny(COMPARISON_RULES);
   }
 
   private static boolean isUnsent(Finding finding) {
-    @Nullable String cause = finding.cause();
-    return cause != null && UNDELIVERED_DONE_CAUSES.contains(cause);
+    return finding.hasAnyCause(UNDELIVERED_DONE_CAUSES);
   }
 }

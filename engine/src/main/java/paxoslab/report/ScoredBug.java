@@ -56,7 +56,7 @@ public interface ScoredBug {
 
   /** True if this entry is an unimplemented stub rather than a bug. */
   default boolean isUnwritten() {
-    return finding().rule().equals(HostRules.NOT_IMPLEMENTED.id());
+    return finding().violates(HostRules.NOT_IMPLEMENTED);
   }
 
   /** True if nothing shows which step led to the violation. */
@@ -109,7 +109,7 @@ public interface ScoredBug {
 
   /** True if the student's code stopped there, so that later lines may hide other bugs. */
   private boolean stopsCode() {
-    return isUnwritten() || finding().rule().equals(HostRules.EXCEPTION_ESCAPED.id());
+    return isUnwritten() || finding().violates(HostRules.EXCEPTION_ESCAPED);
   }
 
   /** Puts first the bugs whose cause is most certain, and among those the shortened runs. */

@@ -38,7 +38,7 @@ public final class TestFailures {
     Mistake mistake = Mistake.of(result);
     LessonMethod test = result.lesson();
     FailureStack stack = mistake.run().stack();
-    if (mistake.finding().rule().equals(HostRules.REFUSED.id())) {
+    if (mistake.finding().violates(HostRules.REFUSED)) {
       return forbiddenCodeFailure(test, solution, stack);
     }
     String line = mistake.isSymptom() ? null : mistake.finding().line();

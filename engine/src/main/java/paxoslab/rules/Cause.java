@@ -2,8 +2,8 @@ package paxoslab.rules;
 
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.rules.ViolationCause.EarlierViolation;
 
 /**
  * The diagnosed cause of a violation. The constants' names are stored in traces as {@linkplain #id
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A report gives the student a question as a hint. It is the cause's question, in which <code>
  * {p}</code> stands for the node's name, or else the violated rule's.
  */
-public enum Cause {
+public enum Cause implements ViolationCause {
   // Why a proposer or a learner is wrong about a value; rules of the proposer and of the learner.
   COUNTED_TWICE,
   HALF_COUNTED,
@@ -174,6 +174,7 @@ public enum Cause {
   }
 
   /** Its id in traces, such as {@code no-reply}. Renaming a constant changes its id. */
+  @Override
   public String id() {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
@@ -186,17 +187,15 @@ public enum Cause {
   /**
    * The question to ask about a violation; empty for a rule that is not in the catalogue.
    *
-   * @param cause the id of a cause, or of another rule whose violation is the cause; the rule's own
-   *     question is asked if it is null, unknown or has none
+   * @param cause the rule's own question is asked if it is null or has none
    */
-  public static String question(Optional<RuleEntry> rule, @Nullable String cause) {
-    return Stream.of(values())
-        .filter(candidate -> candidate.id().equals(cause))
-        .map(Cause::question)
-        .filter(text -> !text.isEmpty())
-        .findFirst()
-        .or(() -> Optional.ofNullable(cause).flatMap(Rules::find).map(RuleEntry::question))
-        .or(() -> rule.map(RuleEntry::question))
-        .orElse("");
+  public static String question(Optional<RuleEntry> rule, @Nullable ViolationCause cause) {
+    Optional<String> ofCause =
+        switch (cause) {
+          case null -> Optional.empty();
+          case Cause diagnosed -> Optional.of(diagnosed.question).filter(text -> !text.isEmpty());
+          case EarlierViolation(String ruleId) -> Rules.find(ruleId).map(RuleEntry::question);
+        };
+    return ofCause.or(() -> rule.map(RuleEntry::question)).orElse("");
   }
 }

@@ -72,7 +72,7 @@ public final class LabRules {
           .asks(
               "Which messages led to each claim, and which step should have prevented the second?");
 
-  static final List<RuleEntry> ALL =
+  public static final List<RuleEntry> ALL =
       List.of(
           ONCE,
           LINEARIZABLE,

@@ -30,37 +30,31 @@ public record RuleEntry(
   public static final String LIMITS_PAGE = "docs/student/limits.md";
 
   /** The causes that are limits of the simulator, whichever rule reports them. */
-  private static final Set<String> LIMIT_CAUSES =
-      Set.of(Cause.VALUE_TOO_LONG.id(), Cause.RECORD_TOO_LONG.id(), Cause.TOO_MANY_WAIT.id());
+  private static final Set<Cause> LIMIT_CAUSES =
+      Set.of(Cause.VALUE_TOO_LONG, Cause.RECORD_TOO_LONG, Cause.TOO_MANY_WAIT);
 
   private static final String API = "the API";
 
   /** By cause, what was required where a mistake counts as an exception, but none was thrown. */
-  private static final Map<String, String> NOT_THROWN =
+  private static final Map<Cause, String> NOT_THROWN =
       Map.of(
-          Cause.MACHINE_UNFIT.id(),
+          Cause.MACHINE_UNFIT,
           "A state machine's save returns all of its state, as a value that can be sent, and restore"
               + " brings all of it back.",
-          Cause.NO_HANDLER.id(),
+          Cause.NO_HANDLER,
           "A request is sent only to a node that has a handler for its type.",
-          Cause.NULL_REPLY.id(),
+          Cause.NULL_REPLY,
           "A handler returns a reply, never null.",
-          Cause.NULL_STATUS.id(),
+          Cause.NULL_STATUS,
           "status returns a Status with a fate, never null.",
-          Cause.UNKNOWN_ADDRESS.id(),
+          Cause.UNKNOWN_ADDRESS,
           "A request is sent only to a node that exists.",
-          Cause.NEGATIVE_BALLOT.id(),
+          Cause.NEGATIVE_BALLOT,
           "The ballot of a prepare or accept request is at least 0.");
 
   /** The sections of the handout that state some of those requirements. */
-  private static final Map<String, String> NOT_THROWN_SECTIONS =
-      Map.of(
-          Cause.NEGATIVE_BALLOT.id(),
-          "§4.1",
-          Cause.NULL_STATUS.id(),
-          "§3",
-          Cause.NULL_REPLY.id(),
-          "§3");
+  private static final Map<Cause, String> NOT_THROWN_SECTIONS =
+      Map.of(Cause.NEGATIVE_BALLOT, "§4.1", Cause.NULL_STATUS, "§3", Cause.NULL_REPLY, "§3");
 
   /** Begins an entry, whose source is the lab's API unless it is {@link #from} another. */
   static RuleEntry rule(Severity severity, String handout, String id, String title) {
@@ -96,12 +90,14 @@ public record RuleEntry(
         : new RuleEntry(id, title, severity, sentence, source, "", question);
   }
 
-  /** The rule as it applies to a violation with the cause that has this id. */
-  public RuleEntry asBrokenBy(@Nullable String cause) {
-    if (cause != null && LIMIT_CAUSES.contains(cause)) {
+  /** The rule as it applies to a violation with this cause. */
+  public RuleEntry asBrokenBy(@Nullable ViolationCause why) {
+    if (!(why instanceof Cause cause)) {
+      return this;
+    } else if (LIMIT_CAUSES.contains(cause)) {
       return new RuleEntry(id, title, severity, sentence, source, LIMITS_PAGE, question);
     }
-    String requirement = cause == null ? null : NOT_THROWN.get(cause);
+    String requirement = NOT_THROWN.get(cause);
     return requirement == null
         ? this
         : new RuleEntry(

@@ -42,7 +42,7 @@ public final class StoreRules {
   private StoreRules() {}
 
   /** A rule of part A, reworded for the store where necessary. */
-  static RuleEntry inPartB(RuleEntry rule) {
+  public static RuleEntry inPartB(RuleEntry rule) {
     if (rule.equals(Rules.VALUES_RELEASED)) {
       return reworded(
               rule,

@@ -35,11 +35,11 @@ record CopiedValueSearch(LessonRunFactory runs, Effort effort, LessonMethod test
 
   /** False for a failure whose run can't be repeated, or only at great cost. */
   static boolean appliesTo(Finding failure) {
-    if (Cause.COPIES_COMPARED.id().equals(failure.cause())) {
+    if (failure.hasCause(Cause.COPIES_COMPARED)) {
       return false;
-    } else if (failure.rule().equals(HostRules.RUN_LIMITS.id())) {
-      return !StuckTaskException.isCause(failure.cause())
-          && !Cause.MEMORY_FILLED.id().equals(failure.cause());
+    } else if (failure.violates(HostRules.RUN_LIMITS)) {
+      return !failure.hasAnyCause(StuckTaskException.CAUSES)
+          && !failure.hasCause(Cause.MEMORY_FILLED);
     }
     return FailureShortener.isShrinkable(failure);
   }
@@ -75,7 +75,7 @@ record CopiedValueSearch(LessonRunFactory runs, Effort effort, LessonMethod test
     return failure
         .saying(explanation + failure.text(), steps)
         .headed(name + " compared two copies of a value with == or !=", name + " used == on copies")
-        .because(Cause.COPIES_COMPARED.id())
+        .because(Cause.COPIES_COMPARED)
         .shownBy(failure.evidence(), line)
         .proved();
   }

@@ -14,6 +14,7 @@ import paxoslab.host.ClassCopy;
 import paxoslab.host.StuckTaskException;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.solution.bytecode.Suspect;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -43,15 +44,15 @@ final class DeterminismCheck {
   private static final int MAX_VALUE_CHARACTERS = 100_000;
 
   /** A run that violates one of these rules isn't repeated, because that would show nothing new. */
-  private static final Set<String> CONCLUSIVE_RULES =
+  private static final Set<RuleEntry> CONCLUSIVE_RULES =
       Set.of(
-          HostRules.NOT_IMPLEMENTED.id(),
-          HostRules.REFUSED.id(),
-          HostRules.RUN_LIMITS.id(),
-          HostRules.BUSY_LOOP.id(),
-          HostRules.DETERMINISTIC.id(),
-          HostRules.PEER_PROCESS.id(),
-          HostRules.SOLO_REPLAY.id());
+          HostRules.NOT_IMPLEMENTED,
+          HostRules.REFUSED,
+          HostRules.RUN_LIMITS,
+          HostRules.BUSY_LOOP,
+          HostRules.DETERMINISTIC,
+          HostRules.PEER_PROCESS,
+          HostRules.SOLO_REPLAY);
 
   /** The most places in the student's code that the message names as likely causes. */
   private static final int MAX_SUSPECTS = 2;
@@ -69,7 +70,7 @@ final class DeterminismCheck {
                 .execute());
     return rerun
         .failure()
-        .filter(failure -> failure.rule().equals(HostRules.PEER_PROCESS.id()))
+        .filter(failure -> failure.violates(HostRules.PEER_PROCESS))
         .or(() -> finding(run.trace(), rerun.trace(), runs.solution().suspects()))
         .map(run::with)
         .orElse(run);
@@ -79,9 +80,9 @@ final class DeterminismCheck {
     boolean conclusive =
         run.failure()
             .filter(failure ->
-                CONCLUSIVE_RULES.contains(failure.rule())
-                    || StuckTaskException.isCause(failure.cause())
-                    || Cause.TOO_MANY_WAIT.id().equals(failure.cause()))
+                failure.violatesAny(CONCLUSIVE_RULES)
+                    || failure.hasAnyCause(StuckTaskException.CAUSES)
+                    || failure.hasCause(Cause.TOO_MANY_WAIT))
             .isPresent();
     int maxEvents = run.passed() ? MAX_PASSING_EVENTS : MAX_FAILING_EVENTS;
     return !conclusive

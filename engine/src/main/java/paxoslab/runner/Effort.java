@@ -43,9 +43,7 @@ final class Effort {
 
   static long runCost(LessonMethod lesson, SeedRun run) {
     boolean hadBusyLoop =
-        run.failure()
-            .filter(failure -> failure.rule().equals(HostRules.BUSY_LOOP.id()))
-            .isPresent();
+        run.failure().filter(failure -> failure.violates(HostRules.BUSY_LOOP)).isPresent();
     long events = Math.max(run.events(), Shrinker.replayCost(run.trace()));
     return runCost(lesson, events) + (hadBusyLoop ? BUSY_LOOP_COST : 0);
   }
@@ -56,9 +54,7 @@ final class Effort {
    */
   static long totalCost(LessonMethod lesson, SeedRun run, long work) {
     boolean filledMemory =
-        run.failure()
-            .filter(failure -> Cause.MEMORY_FILLED.id().equals(failure.cause()))
-            .isPresent();
+        run.failure().filter(failure -> failure.hasCause(Cause.MEMORY_FILLED)).isPresent();
     return runCost(lesson, run.events()) + work + (filledMemory ? FILLED_MEMORY_COST : 0);
   }
 

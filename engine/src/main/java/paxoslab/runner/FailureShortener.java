@@ -10,6 +10,7 @@ import paxoslab.host.StuckTaskException;
 import paxoslab.localize.BugKey;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 
@@ -45,14 +46,14 @@ public final class FailureShortener {
   /** A run that times out hardly shrinks, so one with more events is left unchanged. */
   private static final int MAX_TIMEOUT_EVENTS = 30_000;
 
-  private static final Set<String> UNSHRINKABLE_RULES =
+  private static final Set<RuleEntry> UNSHRINKABLE_RULES =
       Set.of(
-          HostRules.NOT_IMPLEMENTED.id(),
-          HostRules.REFUSED.id(),
-          HostRules.RUN_LIMITS.id(),
-          HostRules.DETERMINISTIC.id(),
-          HostRules.PEER_PROCESS.id(),
-          HostRules.SOLO_REPLAY.id());
+          HostRules.NOT_IMPLEMENTED,
+          HostRules.REFUSED,
+          HostRules.RUN_LIMITS,
+          HostRules.DETERMINISTIC,
+          HostRules.PEER_PROCESS,
+          HostRules.SOLO_REPLAY);
 
   /** By bug: the number of events in the run that the report shows. */
   private final Map<List<String>, Integer> shownLengthByBug = new HashMap<>();
@@ -92,9 +93,9 @@ public final class FailureShortener {
 
   /** False if no shorter run is searched for this kind of violation. */
   public static boolean isShrinkable(Finding finding) {
-    return !UNSHRINKABLE_RULES.contains(finding.rule())
-        && !StuckTaskException.isCause(finding.cause())
-        && !Cause.TOO_MANY_WAIT.id().equals(finding.cause());
+    return !finding.violatesAny(UNSHRINKABLE_RULES)
+        && !finding.hasAnyCause(StuckTaskException.CAUSES)
+        && !finding.hasCause(Cause.TOO_MANY_WAIT);
   }
 
   private LessonResult shrink(LessonRunner runner, LessonResult result, SeedRun failing) {
@@ -112,8 +113,7 @@ public final class FailureShortener {
     remainingBudget -= (eventBudget - budget.remaining()) * Effort.eventCost(result.lesson());
     Finding shortenedFailure = shortest.trace().failure().orElseThrow();
     boolean causeWasLocated =
-        Cause.STATE_LOST.id().equals(failure.cause())
-            || Cause.VOTE_SWAYED.id().equals(failure.cause());
+        failure.hasCause(Cause.STATE_LOST) || failure.hasCause(Cause.VOTE_SWAYED);
     if (causeWasLocated && !BugKey.compute(shortenedFailure).equals(BugKey.compute(failure))) {
       // The shorter run violates the same rule, but has another cause.
       shortest = new ShrinkResult(failing.trace(), shortest.runs(), false);

@@ -60,7 +60,7 @@ public record LessonResult(
     return runs.stream()
         .flatMap(run -> run.failure().stream())
         .filter(finding -> finding.severity() == Severity.HARD)
-        .map(Finding::rule)
+        .map(Finding::ruleId)
         .distinct()
         .sorted()
         .toList();
@@ -69,7 +69,7 @@ public record LessonResult(
   /** The ids of the violated rules that make a solution unsafe, even if they are only noted. */
   public List<String> safetyViolations() {
     Stream<String> noted =
-        runs.stream().flatMap(run -> run.notedViolations().stream()).map(Finding::rule);
+        runs.stream().flatMap(run -> run.notedViolations().stream()).map(Finding::ruleId);
     return Stream.concat(hardViolations().stream(), noted)
         .filter(lesson.safetyRules()::contains)
         .distinct()

@@ -358,11 +358,10 @@ final class LessonRun implements ReplayableRun {
         throw new ThreadRefusedException();
       }
       return supervisor
-          .finding(HostRules.RUN_LIMITS.id(), NodeLimits.fullHeapMessage())
-          .because(Cause.MEMORY_FILLED.id());
+          .finding(HostRules.RUN_LIMITS, NodeLimits.fullHeapMessage())
+          .because(Cause.MEMORY_FILLED);
     } catch (TestLoopLimit.Exceeded e) {
-      return supervisor.finding(
-          HostRules.RUN_LIMITS.id(), e.getMessage() + exceptions.lineOfTest(e));
+      return supervisor.finding(HostRules.RUN_LIMITS, e.getMessage() + exceptions.lineOfTest(e));
     } catch (LostHostException e) {
       return HostViolations.ofLostProcess(e, world);
     } catch (RunAbandoned e) {

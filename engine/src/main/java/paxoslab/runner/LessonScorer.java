@@ -9,6 +9,7 @@ import paxoslab.host.StuckTaskException;
 import paxoslab.lab.InstalledLab;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 
@@ -24,15 +25,15 @@ final class LessonScorer {
           "not implemented yet: this passes, but no test has shown that the servers work");
 
   /** Rules that further seeds would only violate again, or would take long to violate. */
-  private static final Set<String> ONE_SEED_IS_ENOUGH =
+  private static final Set<RuleEntry> ONE_SEED_IS_ENOUGH =
       Set.of(
-          HostRules.NOT_IMPLEMENTED.id(),
-          HostRules.REFUSED.id(),
-          HostRules.RUN_LIMITS.id(),
-          HostRules.UNSENDABLE_VALUE.id(),
-          HostRules.PEER_PROCESS.id(),
-          Rules.DECIDES_AFTER_HEAL.id(),
-          Rules.MIN_PROGRESS.id());
+          HostRules.NOT_IMPLEMENTED,
+          HostRules.REFUSED,
+          HostRules.RUN_LIMITS,
+          HostRules.UNSENDABLE_VALUE,
+          HostRules.PEER_PROCESS,
+          Rules.DECIDES_AFTER_HEAL,
+          Rules.MIN_PROGRESS);
 
   private static final int NO_RUN = -1;
 
@@ -117,9 +118,9 @@ final class LessonScorer {
   }
 
   private static boolean needsNoOtherSeed(Finding failure) {
-    return ONE_SEED_IS_ENOUGH.contains(failure.rule())
-        || Cause.TOO_MANY_WAIT.id().equals(failure.cause())
-        || StuckTaskException.isCause(failure.cause());
+    return failure.violatesAny(ONE_SEED_IS_ENOUGH)
+        || failure.hasCause(Cause.TOO_MANY_WAIT)
+        || failure.hasAnyCause(StuckTaskException.CAUSES);
   }
 
   /** True if the first seed of any of the lab's tests shows that the service works. */

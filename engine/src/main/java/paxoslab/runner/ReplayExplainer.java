@@ -136,8 +136,7 @@ final class ReplayExplainer {
       }
       CopiedValueSearch search = new CopiedValueSearch(runs, effort, lesson, trace);
       Finding updated = searchOrKeep(failure, () -> search.explain(failure, depth.maxEvents));
-      if (alreadyExplained.contains(failure)
-          || Cause.COPIES_COMPARED.id().equals(updated.cause())) {
+      if (alreadyExplained.contains(failure) || updated.hasCause(Cause.COPIES_COMPARED)) {
         alreadyExplained.add(updated);
       }
       return replaceFinding(trace, failure, updated);

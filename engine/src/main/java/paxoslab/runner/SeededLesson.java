@@ -31,7 +31,7 @@ record SeededLesson(LessonRunFactory runs, Effort effort, LessonMethod lesson, l
   @Override
   public Outcome runMutated(int step, int maxEvents) {
     SeedRun run = run(maxEvents).runMutated(new Stimulus.Change(step));
-    return new Outcome(run.failure().map(Finding::rule).orElse(null), run.events());
+    return new Outcome(run.failure().map(Finding::ruleId).orElse(null), run.events());
   }
 
   @Override

@@ -48,11 +48,11 @@ final class ShortcutRunner {
     }
     Finding failure = run.failure().orElseThrow();
     return BugKey.compute(failure).equals(BugKey.compute(exact.failure().orElseThrow()))
-        && !failure.rule().equals(HostRules.RUN_LIMITS.id())
+        && !failure.violates(HostRules.RUN_LIMITS)
         && failure.severity() == Severity.HARD;
   }
 
   private static List<String> notedRules(SeedRun run) {
-    return run.notedViolations().stream().map(Finding::rule).sorted().toList();
+    return run.notedViolations().stream().map(Finding::ruleId).sorted().toList();
   }
 }

@@ -39,7 +39,7 @@ record BoundedWait(
   /** The most events in one wait. A decision takes far fewer, and they run within seconds. */
   private static final int MAX_EVENTS = 200_000;
 
-  void until(WaitCondition awaited, Duration bound, String rule) {
+  void until(WaitCondition awaited, Duration bound, RuleEntry rule) {
     long startTime = world.now();
     int firstEvent = world.nextEvent();
     long loadBefore = run(awaited, bound);
@@ -91,7 +91,7 @@ record BoundedWait(
     return loadBefore;
   }
 
-  private Finding slowProgressWarning(WaitCondition awaited, Duration waited, String rule) {
+  private Finding slowProgressWarning(WaitCondition awaited, Duration waited, RuleEntry rule) {
     String text =
         "%s after %s on a lossy network.%s The wait ended once the network was reliable."
             .formatted(
@@ -104,7 +104,7 @@ record BoundedWait(
     RuleEntry warning =
         RuleEntry.ofLab(
             Severity.ADVICE,
-            rule,
+            rule.id(),
             "Lost messages should not delay progress for long.",
             "required by the test",
             "How long does a retry take, and which work does it repeat?");

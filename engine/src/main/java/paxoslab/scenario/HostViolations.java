@@ -12,7 +12,6 @@ import paxoslab.host.StuckTaskException;
 import paxoslab.host.WaitingTask;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
-import paxoslab.rules.Rules;
 import paxoslab.sim.PeerFault;
 import paxoslab.sim.World;
 import paxoslab.trace.Finding;
@@ -50,7 +49,7 @@ public final class HostViolations {
   }
 
   private static Finding describe(Effect.Fault fault) {
-    return Finding.of(Rules.find(fault.rule()).orElseThrow(), fault.text()).because(fault.cause());
+    return Finding.of(fault.rule(), fault.text()).because(fault.cause());
   }
 
   /**
@@ -58,11 +57,11 @@ public final class HostViolations {
    * answer of status has no line: a task that happens to wait then has no part in it.
    */
   private static @Nullable String line(PeerFault fault, RunIndex run, Host host, long nowMicros) {
-    if (Cause.NO_HANDLER.id().equals(fault.fault().cause())) {
+    if (fault.fault().cause() == Cause.NO_HANDLER) {
       // The receiver ran no line, so name the sender's.
       return run.event(fault.at()).flatMap(run::request).map(TraceEvent::at).orElse(null);
     }
-    if (fault.fault().where() != null || !fault.fault().rule().equals(HostRules.BUSY_LOOP.id())) {
+    if (fault.fault().where() != null || !fault.fault().rule().equals(HostRules.BUSY_LOOP)) {
       return fault.fault().where();
     }
     return host.waiting().stream()

@@ -128,7 +128,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
     Map<String, Finding> byRule = new LinkedHashMap<>();
     for (Finding broken : brokenLaws) {
       if (broken.severity() == Severity.HARD) {
-        byRule.putIfAbsent(broken.rule(), broken);
+        byRule.putIfAbsent(broken.ruleId(), broken);
       }
     }
     return List.copyOf(byRule.values());
@@ -226,12 +226,12 @@ public final class Supervisor implements Consumer<TraceEvent> {
 
   private void found(Finding broken) {
     Finding finding = broken;
-    if (noted.contains(broken.rule())) {
+    if (noted.contains(broken.ruleId())) {
       finding = broken.asAdvice();
       brokenLaws.add(broken);
-    } else if (failsOnClaims && broken.rule().equals(LabRules.CLAIMS_AGREE.id())) {
+    } else if (failsOnClaims && broken.violates(LabRules.CLAIMS_AGREE)) {
       finding = broken.as(Severity.HARD);
-    } else if (warnsIfUndecided && broken.rule().equals(LabRules.UNDECIDED.id())) {
+    } else if (warnsIfUndecided && broken.violates(LabRules.UNDECIDED)) {
       finding = broken.asAdvice();
     }
     findings.add(finding);
@@ -242,20 +242,20 @@ public final class Supervisor implements Consumer<TraceEvent> {
 
   /** Ends the lesson by a rule that it expected to hold, unless it is not about that rule. */
   public void expectationFailed(String rule, String text) {
-    expectationFailed(finding(rule, text));
+    expectationFailed(finding(ruleWithId(rule), text));
   }
 
   public void expectationFailed(Finding failed) {
     Finding finding = stages().atExpectation(failed);
     found(finding);
-    if (!noted.contains(failed.rule())) {
+    if (!noted.contains(failed.ruleId())) {
       throw new LessonFailed(finding);
     }
   }
 
   /** The violation to report for an assertion or exception with which the test itself ended. */
   public Finding expectationFailed(String text) {
-    return ViolationStages.atAssertion(finding(Rules.LESSON.id(), text), brokenLaws);
+    return ViolationStages.atAssertion(finding(Rules.LESSON, text), brokenLaws);
   }
 
   /** Ends the lesson if a rule was broken. */
@@ -281,13 +281,13 @@ public final class Supervisor implements Consumer<TraceEvent> {
     }
   }
 
-  private static Severity severity(String rule) {
+  /** The rule that a test names by its id. */
+  private static RuleEntry ruleWithId(String rule) {
     return Rules.find(rule)
         .orElseThrow(() -> {
           String near = Nearest.of(rule, Rules.ALL.stream().map(RuleEntry::id).toList());
           return new IllegalArgumentException("no rule %s; did you mean %s?".formatted(rule, near));
-        })
-        .severity();
+        });
   }
 
   private Finding multiplied(TraceEvent.Send prepare) {
@@ -298,7 +298,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
                 name(prepare.from()),
                 RoundFloodDetector.MAX_ROUNDS_PER_SECOND,
                 Messages.seq(prepare.msg()));
-    return finding(HostRules.RUN_LIMITS.id(), text, prepare.from())
+    return finding(HostRules.RUN_LIMITS, text, prepare.from())
         .at(prepare.id(), prepare.from())
         .shownBy(List.of(prepare.id()), prepare.at());
   }
@@ -307,7 +307,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
   private Finding endless(int seq) {
     FirstUndecided awaited = FirstUndecided.atAllPeers(world(), events, seq);
     Duration now = Duration.ofNanos(world().now() * 1_000);
-    Finding late = late(Rules.DECIDES_AFTER_HEAL.id(), now, awaited, 0, false);
+    Finding late = late(Rules.DECIDES_AFTER_HEAL, now, awaited, 0, false);
     return late.followedByAside(
         "The simulator stopped the run early, because so many rounds were rejected");
   }
@@ -329,7 +329,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
         "%s's status(%d) returned %s with a value instead of null."
             .formatted(name(status.peer()), stray.seq(), stray.fate());
     findings.add(
-        finding(Rules.REPLY_FIELDS.id(), text)
+        finding(Rules.REPLY_FIELDS, text)
             .at(status.event(), status.peer())
             .shownBy(List.of(), stray.at()));
   }
@@ -344,7 +344,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
             PollingMeter.MIN_REPORTED_WAKE_UPS,
             VirtualTime.format(loop.sleepMicros()));
     findings.add(
-        finding(HostRules.FAST_POLLING.id(), text)
+        finding(HostRules.FAST_POLLING, text)
             .at(loop.event(), loop.node())
             .shownBy(List.of(loop.event()), loop.line()));
   }
@@ -369,14 +369,14 @@ public final class Supervisor implements Consumer<TraceEvent> {
   }
 
   /** A finding of the scenario itself, at the latest event. */
-  public Finding finding(String rule, String text) {
+  public Finding finding(RuleEntry rule, String text) {
     return finding(rule, text, TraceEvent.NONE);
   }
 
   /** A finding about a peer, at the latest event. */
-  public Finding finding(String rule, String text, int peer) {
+  public Finding finding(RuleEntry rule, String text, int peer) {
     int at = world == null ? TraceEvent.NONE : world.latestEvent();
-    Finding finding = new Finding(rule, severity(rule), at, peer, text, List.of(), null);
+    Finding finding = Finding.of(rule, text).at(at, peer);
     return finding.kind() == Finding.Kind.EXPECTATION ? TestAssertions.describe(finding) : finding;
   }
 
@@ -387,7 +387,8 @@ public final class Supervisor implements Consumer<TraceEvent> {
    * @param began the event at which the waiting began
    * @param busy the run had too many events to wait longer
    */
-  public void missed(String rule, Duration bound, WaitCondition awaited, int began, boolean busy) {
+  public void missed(
+      RuleEntry rule, Duration bound, WaitCondition awaited, int began, boolean busy) {
     // A rule that a peer broke by staying silent names the cause better than its consequence does.
     checks.settled();
     check();
@@ -395,7 +396,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
   }
 
   private Finding late(
-      String rule, Duration bound, WaitCondition awaited, int began, boolean busy) {
+      RuleEntry rule, Duration bound, WaitCondition awaited, int began, boolean busy) {
     long micros = MICROSECONDS.convert(bound);
     long since = awaited.since(); // A client may have completed other operations during the wait.
     long count = events.stream().skip(began).filter(event -> event.t() >= since).count();
@@ -408,7 +409,7 @@ public final class Supervisor implements Consumer<TraceEvent> {
                 // After a long partition, the times of events would seem to contradict the bound.
                 world().now() > 2 * micros ? ", at " + VirtualTime.format(world().now()) : "");
     Finding late = finding(rule, text);
-    if (rule.equals(Rules.DECIDES_AFTER_HEAL.id())) {
+    if (rule.equals(Rules.DECIDES_AFTER_HEAL)) {
       late = late.headed(awaited.missing());
     }
     missed = awaited;

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.Cause;
@@ -87,13 +86,12 @@ public record TwinCheck(World world, Supervisor supervisor) {
     for (int server : servers) {
       Optional<Finding> found =
           compareTwins(server, COMPARE_IF_RESTORED)
-              .filter(finding ->
-                  finding.rule().equals(LabRules.SAVE_RESTORE.id()) && isViolation(finding));
+              .filter(finding -> finding.violates(LabRules.SAVE_RESTORE) && isViolation(finding));
       if (found.isPresent()) {
         supervisor.findings().removeIf(other -> other.severity() != Severity.ADVICE);
         String consequence =
             "In this run %s restored a snapshot, which may be why the rule %s was violated"
-                .formatted(supervisor.name(server), failure.rule());
+                .formatted(supervisor.name(server), failure.ruleId());
         Finding snapshotViolation = found.get();
         return snapshotViolation
             .saying(snapshotViolation.sentence().followedBy(consequence).withFullStop())
@@ -121,9 +119,8 @@ public record TwinCheck(World world, Supervisor supervisor) {
    * False for the rules of Paxos and of the API, which no state machine can make a server break.
    */
   private static boolean mayResultFromBadSnapshot(Finding failure) {
-    return failure.law() != null
-        || Stream.of(LabRules.ONCE, LabRules.LINEARIZABLE, LabRules.PROGRESS, Rules.LESSON)
-            .anyMatch(rule -> rule.id().equals(failure.rule()));
+    return failure.isDeclared()
+        || failure.violates(LabRules.ONCE, LabRules.LINEARIZABLE, LabRules.PROGRESS, Rules.LESSON);
   }
 
   private List<Integer> liveStudentServers() {
@@ -152,6 +149,6 @@ public record TwinCheck(World world, Supervisor supervisor) {
   }
 
   private static boolean hasCause(Cause cause, Finding found) {
-    return cause.id().equals(found.cause());
+    return found.hasCause(cause);
   }
 }

@@ -47,7 +47,7 @@ public final class ViolationStages {
 
   /** Too many waiting tasks are often the fault of the node that sends the requests. */
   Finding atFault(Finding fault) {
-    boolean tooManyWait = Cause.TOO_MANY_WAIT.id().equals(fault.cause());
+    boolean tooManyWait = fault.hasCause(Cause.TOO_MANY_WAIT);
     return tooManyWait ? inspector.explainTaskLimit(fault) : fault;
   }
 

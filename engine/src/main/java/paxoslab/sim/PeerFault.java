@@ -20,7 +20,7 @@ public record PeerFault(int peer, Effect.Fault fault, int at, int arrival) {
    */
   static PeerFault inTurn(
       int peer, Effect.Fault fault, int turnCause, int latestEvent, int arrival) {
-    boolean thrown = fault.rule().equals(HostRules.EXCEPTION_ESCAPED.id());
+    boolean thrown = fault.rule().equals(HostRules.EXCEPTION_ESCAPED);
     return new PeerFault(
         peer, fault, thrown && turnCause != TraceEvent.NONE ? turnCause : latestEvent, arrival);
   }
@@ -31,9 +31,6 @@ public record PeerFault(int peer, Effect.Fault fault, int at, int arrival) {
         "virtual time doesn't advance: the peer keeps waiting for something that takes no time;"
             + " sleep for more than 0 ms between tries";
     return new PeerFault(
-        peer,
-        new Effect.Fault(HostRules.BUSY_LOOP.id(), text, null, List.of()),
-        at,
-        TraceEvent.NONE);
+        peer, new Effect.Fault(HostRules.BUSY_LOOP, text, null, List.of()), at, TraceEvent.NONE);
   }
 }

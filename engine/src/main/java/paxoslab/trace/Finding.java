@@ -1,5 +1,7 @@
 package paxoslab.trace;
 
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -14,24 +16,25 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.rules.StoreRules;
+import paxoslab.rules.ViolatedRule;
+import paxoslab.rules.ViolatedRule.BuiltIn;
+import paxoslab.rules.ViolatedRule.Declared;
+import paxoslab.rules.ViolationCause;
+import paxoslab.rules.ViolationCause.EarlierViolation;
 import paxoslab.wire.LineNote;
 
 /**
  * A rule was broken.
  *
- * @param rule the rule's stable id, such as {@code promise-kept}
  * @param at the id of the event at which it shows, or {@link TraceEvent#NONE}
  * @param peer the peer that broke it, or {@link TraceEvent#NONE}
  * @param text one sentence for the student
  * @param evidence ids of the events that prove it, rising
  * @param where the student's line, such as {@code PaxosPeer.accept, PaxosPeer.java:88}, or null
- * @param cause the id of a {@link Cause}, of another rule whose breach is the cause, or null; a
- *     file may name one that this version does not know
+ * @param cause null if it is not known
  * @param marks the few events of the evidence that a reader has to see, rising: what binds the
  *     peer, where it lost that, if the run shows it, and where the rule breaks. Pictures, sentences
  *     and stories point at these. Empty where no event matters more than the others
- * @param law the rule in words if it is a lab's own; null if the catalogue has it. Ids of laws
- *     belong to their lab, so two labs may use the same one
  * @param steps the proof in the order of time, as pictures number it; empty if the sentence is all
  *     that the finding says
  * @param facts what it is about; code decides by these, never by the text
@@ -39,16 +42,15 @@ import paxoslab.wire.LineNote;
  * @param origin how {@link #line} was found
  */
 public record Finding(
-    String rule,
+    ViolatedRule rule,
     Severity severity,
     int at,
     int peer,
     String text,
     List<Integer> evidence,
     @Nullable String where,
-    @Nullable String cause,
+    @Nullable ViolationCause cause,
     List<Integer> marks,
-    @Nullable RuleEntry law,
     List<Step> steps,
     Facts facts,
     Summary summary,
@@ -125,36 +127,87 @@ public record Finding(
   /** A finding that shows at no event, and concerns no peer. */
   public static Finding of(RuleEntry rule, String text) {
     return new Finding(
-        rule.id(), rule.severity(), TraceEvent.NONE, TraceEvent.NONE, text, List.of(), null);
+        new BuiltIn(rule),
+        rule.severity(),
+        TraceEvent.NONE,
+        TraceEvent.NONE,
+        text,
+        List.of(),
+        null);
+  }
+
+  /** The id by which files and settings name its rule. */
+  public String ruleId() {
+    return rule.id();
+  }
+
+  /** True if its rule is one of these, in whichever words. */
+  public boolean violates(RuleEntry... rules) {
+    return violatesAny(Arrays.asList(rules));
+  }
+
+  /** As {@link #violates}. */
+  public boolean violatesAny(Collection<RuleEntry> rules) {
+    for (RuleEntry candidate : rules) {
+      if (candidate.id().equals(rule.id())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  public boolean hasSameRuleAs(Finding other) {
+    return rule.id().equals(other.rule.id());
+  }
+
+  /** True if its rule is {@link Declared}, which usually means that it is a lab's invariant. */
+  public boolean isDeclared() {
+    return rule instanceof Declared;
+  }
+
+  /** True if its cause is one of these. */
+  public boolean hasCause(Cause... causes) {
+    return hasAnyCause(Arrays.asList(causes));
+  }
+
+  /** As {@link #hasCause}. */
+  public boolean hasAnyCause(Collection<Cause> causes) {
+    return cause instanceof Cause diagnosed && causes.contains(diagnosed);
+  }
+
+  /** True if its cause is a violation of the other's rule. */
+  public boolean isCausedBy(Finding other) {
+    return cause instanceof EarlierViolation(String ruleId) && ruleId.equals(other.ruleId());
+  }
+
+  /** The built-in rule whose violation is its cause, if there is one. */
+  public Optional<RuleEntry> causingRule() {
+    return cause instanceof EarlierViolation(String ruleId) ? Rules.find(ruleId) : Optional.empty();
   }
 
   public Kind kind() {
-    if (rule.equals(Rules.LESSON.id())) {
+    if (violates(Rules.LESSON)) {
       return Kind.EXPECTATION;
-    } else if (law != null) {
+    } else if (isDeclared()) {
       return facts.duplicate() ? Kind.REPEATED : Kind.OTHER;
-    } else if (isOf(LabRules.LINEARIZABLE, StoreRules.KV_LINEARIZABLE)) {
+    } else if (violates(LabRules.LINEARIZABLE, StoreRules.KV_LINEARIZABLE)) {
       return Kind.WRONG_ANSWER;
-    } else if (isOf(LabRules.ONCE, StoreRules.KV_ONCE)) {
+    } else if (violates(LabRules.ONCE, StoreRules.KV_ONCE)) {
       return Kind.REPEATED;
     }
-    return isOf(LabRules.PROGRESS, StoreRules.KV_PROGRESS, Rules.MIN_PROGRESS)
+    return violates(LabRules.PROGRESS, StoreRules.KV_PROGRESS, Rules.MIN_PROGRESS)
         ? Kind.PROGRESS
         : Kind.OTHER;
   }
 
   /** True if a task waits forever. No event shows that, so it is reported at the run's last one. */
   public boolean isStuckTask() {
-    return law == null && isOf(HostRules.STUCK, HostRules.HANDLER_DEADLOCK);
+    return !isDeclared() && violates(HostRules.STUCK, HostRules.HANDLER_DEADLOCK);
   }
 
   /** True if the run failed because something never happened. */
   public boolean isStall() {
     return facts.waited() > 0 || isStuckTask();
-  }
-
-  private boolean isOf(RuleEntry... rules) {
-    return Stream.of(rules).anyMatch(one -> one.id().equals(rule));
   }
 
   public Sentence sentence() {
@@ -269,8 +322,13 @@ public record Finding(
     return shownBy(evidenceWith(more), where);
   }
 
-  /** The same with the id of its cause. */
-  public Finding because(@Nullable String why) {
+  /** The same as the consequence of another violation. */
+  public Finding causedBy(Finding earlier) {
+    return because(new EarlierViolation(earlier.ruleId()));
+  }
+
+  /** The same with its cause. */
+  public Finding because(@Nullable ViolationCause why) {
     return edit(it -> it.cause = why);
   }
 
@@ -279,9 +337,9 @@ public record Finding(
     return edit(it -> it.marks = events);
   }
 
-  /** The same about a law of the run's lab. */
-  public Finding by(RuleEntry lawOfLab) {
-    return edit(it -> it.law = lawOfLab);
+  /** The same about a rule whose words are stored with it, such as an invariant of a lab. */
+  public Finding by(RuleEntry words) {
+    return edit(it -> it.rule = new Declared(words));
   }
 
   /** The same, where a replay has proved that its line is the cause. Another line undoes this. */
@@ -327,15 +385,16 @@ public record Finding(
 
   /** A copy whose components can be set. */
   private final class Draft {
+    ViolatedRule rule = rule();
     Severity severity = severity();
     int at = at();
     int peer = peer();
     String text = text();
     List<Integer> evidence = evidence();
     @Nullable String where = where();
-    @Nullable String cause = cause();
+    @Nullable ViolationCause cause = cause();
     List<Integer> marks = marks();
-    @Nullable RuleEntry law = law();
+
     List<Step> steps = steps();
     Facts facts = facts();
     Summary summary = summary();
@@ -343,7 +402,7 @@ public record Finding(
 
     Finding finding() {
       return new Finding(
-          rule, severity, at, peer, text, evidence, where, cause, marks, law, steps, facts, summary,
+          rule, severity, at, peer, text, evidence, where, cause, marks, steps, facts, summary,
           origin);
     }
   }
@@ -387,13 +446,14 @@ public record Finding(
 
   /** The same as it is told where it was broken; {@code partB} if by a store. */
   public Optional<RuleEntry> ruleInWords(boolean partB) {
-    Optional<RuleEntry> entry = Optional.ofNullable(law).or(() -> Rules.find(rule, partB));
+    Optional<RuleEntry> entry =
+        rule.words().map(words -> partB && !isDeclared() ? StoreRules.inPartB(words) : words);
     return entry.map(it -> it.asBrokenBy(cause));
   }
 
-  /** A finding about a rule of the catalogue, whose cause isn't known. */
+  /** A finding whose cause isn't known. */
   public Finding(
-      String rule,
+      ViolatedRule rule,
       Severity severity,
       int at,
       int peer,
@@ -410,7 +470,6 @@ public record Finding(
         where,
         null,
         List.of(),
-        null,
         List.of(),
         Facts.NONE,
         Summary.NONE,

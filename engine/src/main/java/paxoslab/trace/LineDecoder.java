@@ -10,6 +10,8 @@ import paxoslab.api.Fate;
 import paxoslab.api.Request;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
+import paxoslab.rules.ViolationCause;
 import paxoslab.trace.Facts.Budget;
 import paxoslab.trace.Header.ScenarioSpan;
 import paxoslab.trace.TraceEvent.Call;
@@ -127,20 +129,25 @@ final class LineDecoder {
   /** Decodes a violation or warning. Only its rule and its text are required. */
   Finding readFinding(JsonValue line) throws TraceFormatException {
     return new Finding(
-        line.string("rule"),
+        readRule(line),
         readSeverity(line),
         line.intOrDefault("at", TraceEvent.NONE),
         line.has("peer") ? readNodeIndex(line, "peer") : TraceEvent.NONE,
         line.string("text"),
         line.list("evidence", JsonValue::intValue),
         line.stringOrNull("where"),
-        line.stringOrNull("cause"),
+        line.has("cause") ? ViolationCause.withId(line.string("cause")) : null,
         line.list("marks", JsonValue::intValue),
-        line.has("law") ? readLabInvariant(line) : null,
         line.objects("steps", LineDecoder::readStep),
         line.has("facts") ? readFacts(line.get("facts").requireObject()) : Facts.NONE,
         line.has("summary") ? readSummary(line.get("summary").requireObject()) : Summary.NONE,
         line.has("origin") ? readOrigin(line.get("origin").requireObject()) : Origin.DETECTED);
+  }
+
+  private static ViolatedRule readRule(JsonValue line) throws TraceFormatException {
+    return line.has("law")
+        ? new ViolatedRule.Declared(readLabInvariant(line))
+        : ViolatedRule.withId(line.string("rule"));
   }
 
   private static Facts readFacts(JsonValue facts) throws TraceFormatException {

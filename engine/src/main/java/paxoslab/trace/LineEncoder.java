@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.RuleEntry;
+import paxoslab.rules.ViolatedRule;
+import paxoslab.rules.ViolationCause;
 import paxoslab.trace.Facts.Budget;
 import paxoslab.trace.Header.ScenarioSpan;
 import paxoslab.trace.TraceEvent.Deaf;
@@ -115,17 +117,20 @@ final class LineEncoder {
   }
 
   StringBuilder finding(Finding finding) {
-    begin().text("kind", "finding").text("rule", finding.rule());
+    begin().text("kind", "finding").text("rule", finding.ruleId());
     constant("severity", finding.severity()).reference("at", finding.at());
     if (finding.peer() != TraceEvent.NONE) {
       number("peer", finding.peer());
     }
     text("text", finding.text());
     key("evidence").append(finding.evidence().toString().replace(" ", ""));
-    textOrNothing("where", finding.where()).textOrNothing("cause", finding.cause());
+    textOrNothing("where", finding.where());
+    ViolationCause cause = finding.cause();
+    if (cause != null) {
+      text("cause", cause.id());
+    }
     ids("marks", finding.marks()).steps("steps", finding.steps());
-    RuleEntry law = finding.law();
-    if (law != null) {
+    if (finding.rule() instanceof ViolatedRule.Declared(RuleEntry law)) {
       text("law", law.sentence()).text("source", law.source()).text("question", law.question());
     }
     facts(finding.facts());

@@ -62,8 +62,7 @@ public class RunIndex {
       return finding.blamed().get().event();
     }
     // Without a proof, the event may be guessed from the text, which works only for lost state.
-    boolean isOriginReliable =
-        finding.origin().proved() || Cause.STATE_LOST.id().equals(finding.cause());
+    boolean isOriginReliable = finding.origin().proved() || finding.hasCause(Cause.STATE_LOST);
     if (isOriginReliable && finding.origin().event() != TraceEvent.NONE) {
       return finding.origin().event();
     }
@@ -78,7 +77,7 @@ public class RunIndex {
     int node = event(finding.at()).map(TraceEvent::peer).orElse(TraceEvent.NONE);
     // If a node replied without saving its state, that earlier reply is to blame. The violating
     // reply may come from the same line, so it is excluded.
-    int maxId = Cause.UNWRITTEN.id().equals(finding.cause()) ? finding.at() - 1 : finding.at();
+    int maxId = finding.hasCause(Cause.UNWRITTEN) ? finding.at() - 1 : finding.at();
     return Stream.concat(finding.evidence().stream(), Stream.of(finding.at()))
         .flatMap(id -> event(id).stream())
         .filter(event -> event.id() <= maxId && event.peer() == node)

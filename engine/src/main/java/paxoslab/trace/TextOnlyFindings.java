@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding.Kind;
 import paxoslab.trace.Finding.Step;
 
@@ -88,7 +89,7 @@ public final class TextOnlyFindings {
             /* symptom= */ "",
             distinctMatches(ASIDE, /* group= */ 0, text),
             captions(finding, header, run));
-    boolean isBuiltInRule = finding.law() == null;
+    boolean isBuiltInRule = !finding.isDeclared();
     boolean hasStandardHeadline =
         isBuiltInRule && Set.of(Kind.OTHER, Kind.PROGRESS).contains(finding.kind());
     if (!hasStandardHeadline) {
@@ -135,7 +136,7 @@ public final class TextOnlyFindings {
             .orElse(Facts.NONE.logIndex());
     boolean countsVotes = MENTIONS_VOTES.matcher(headline).find();
     boolean duplicate =
-        finding.law() != null && DUPLICATE_RULE_ID.matcher(finding.rule()).matches();
+        finding.isDeclared() && DUPLICATE_RULE_ID.matcher(finding.ruleId()).matches();
     return new Facts(
         groupingKey(finding),
         nodes,
@@ -154,8 +155,9 @@ public final class TextOnlyFindings {
    * its text without the numbers and values, which vary between runs.
    */
   private static String groupingKey(Finding finding) {
-    RuleEntry labRule = finding.law();
-    boolean isExpectation = finding.rule().equals(Rules.LESSON.id());
+    RuleEntry labRule =
+        finding.rule() instanceof ViolatedRule.Declared(RuleEntry words) ? words : null;
+    boolean isExpectation = finding.violates(Rules.LESSON);
     if (!isExpectation) {
       return labRule == null ? Facts.NONE.key() : labRule.id();
     }
@@ -185,7 +187,7 @@ public final class TextOnlyFindings {
   private static List<Step> captions(Finding finding, Header header, RunIndex run) {
     String text = finding.sentence().text();
     int colon = text.indexOf(": ");
-    if (finding.law() == null || colon < 0) {
+    if (!finding.isDeclared() || colon < 0) {
       return List.of();
     }
     // Another sentence may follow, with the result of these events.

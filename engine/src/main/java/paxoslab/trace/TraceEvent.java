@@ -50,40 +50,7 @@ public sealed interface TraceEvent {
   }
 
   /** The application calls a Paxos peer or a client. */
-  sealed interface Call extends TraceEvent {
-    // OLD
-    @Deprecated
-    default String op() {
-      return this instanceof Start ? "start" : "done";
-    }
-
-    @Deprecated
-    default int seq() {
-      throw new AssertionError();
-    }
-
-    @Deprecated
-    default @Nullable Value value() {
-      return null;
-    }
-
-    @Deprecated
-    default @Nullable String key() {
-      return null;
-    }
-
-    @Deprecated
-    default boolean isStores() {
-      return this instanceof Invoke;
-    }
-
-    @Deprecated
-    default List<Value> arguments() {
-      Value v = value();
-      return v == null ? List.of() : v instanceof Value.Sequence s ? s.items() : List.of(v);
-    }
-    // END
-  }
+  sealed interface Call extends TraceEvent {}
 
   /**
    * A call of a Paxos peer. If a server calls, the {@code cause} is what it was handling; if a test
@@ -91,10 +58,6 @@ public sealed interface TraceEvent {
    */
   sealed interface PeerCall extends Call {
     /** The instance. */
-    // OLD
-    @Override
-    @SuppressWarnings("deprecation")
-    // END
     int seq();
   }
 
@@ -143,44 +106,7 @@ public sealed interface TraceEvent {
   }
 
   /** A Paxos peer or a client returns something to the application. */
-  sealed interface Result extends TraceEvent {
-    // OLD
-    @Deprecated
-    default String op() {
-      return this instanceof StatusIs ? "status" : this instanceof MinIs ? "min" : "max";
-    }
-
-    @Deprecated
-    default int seq() {
-      return NONE;
-    }
-
-    @Deprecated
-    default int number() {
-      return NONE;
-    }
-
-    @Deprecated
-    default @Nullable Fate fate() {
-      return null;
-    }
-
-    @Deprecated
-    default @Nullable Value value() {
-      return null;
-    }
-
-    @Deprecated
-    default boolean isChosen() {
-      return false;
-    }
-
-    @Deprecated
-    default boolean isStores() {
-      return this instanceof Return;
-    }
-    // END
-  }
+  sealed interface Result extends TraceEvent {}
 
   /** A Paxos peer's answer. It is recorded at the first query, and then whenever it changes. */
   sealed interface PeerAnswer extends Result {}
@@ -394,28 +320,6 @@ public sealed interface TraceEvent {
         case NodeNote note -> note.timing();
       };
     }
-
-    // OLD
-    @Deprecated
-    default String text() {
-      return NoteCodec.text(this);
-    }
-
-    @Deprecated
-    default boolean timing() {
-      return affectsTiming();
-    }
-
-    @Deprecated
-    default String shown() {
-      return shown(node -> "p" + node);
-    }
-
-    @Deprecated
-    default List<String> scripted() {
-      return this instanceof Scripted s ? s.servers() : List.of();
-    }
-    // END
   }
 
   /** The test's remark about the whole run. */

@@ -79,10 +79,7 @@ public final class TruncatedTrace {
   }
 
   private static boolean exceededRunLimits(Trace trace) {
-    return trace
-        .failure()
-        .filter(failure -> failure.rule().equals(HostRules.RUN_LIMITS.id()))
-        .isPresent();
+    return trace.failure().filter(failure -> failure.violates(HostRules.RUN_LIMITS)).isPresent();
   }
 
   /** Returns roughly the number of characters in an event's message or log line. */
@@ -234,7 +231,7 @@ public final class TruncatedTrace {
         finding.line(),
         finding.cause(),
         /* marks= */ List.of(),
-        finding.law(),
+
         /* steps= */ List.of(),
         finding.facts(),
         finding.summary().withoutCaptions(),

@@ -39,7 +39,7 @@ class EveryRuleTest {
   void legalRunGivesAtMostWarningsOfOtherRules(RuleCase c) {
     List<Finding> findings = c.run().findings();
     assertThat(findings)
-        .noneMatch(f -> f.rule().equals(c.rule().id()))
+        .noneMatch(f -> f.ruleId().equals(c.rule().id()))
         .allMatch(f -> f.severity() == Severity.ADVICE);
   }
 

@@ -40,7 +40,7 @@ class ModelRunTest {
     for (int seed = 0; seed < 1500; seed++) {
       Trace trace = play(seed, Fault.NONE);
       List<Finding> bad =
-          Checks.run(trace).stream().filter(f -> !warningsOfStyles.contains(f.rule())).toList();
+          Checks.run(trace).stream().filter(f -> !warningsOfStyles.contains(f.ruleId())).toList();
       assertThat(bad).as("seed %d", seed).isEmpty();
       chosen += decided(trace);
     }
@@ -76,7 +76,7 @@ class ModelRunTest {
   void faultIsNoticedByItsRule(Fault fault, String rule) {
     Set<String> noticed = new TreeSet<>();
     for (int seed = 0; seed < 200 && !noticed.contains(rule); seed++) {
-      Checks.run(play(seed, fault)).forEach(f -> noticed.add(f.rule()));
+      Checks.run(play(seed, fault)).forEach(f -> noticed.add(f.ruleId()));
     }
     assertThat(noticed).contains(rule);
   }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.history.Model;
 import paxoslab.history.Operation;
 import paxoslab.history.ServiceChecks;
+import paxoslab.rules.Cause;
 import paxoslab.trace.Anomaly;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -48,7 +49,7 @@ class RecordedOrderTest {
 
   private List<String> ofStore() {
     List<String> rules = new ArrayList<>();
-    Checks checks = new Checks(header(Map.of()), finding -> rules.add(finding.rule()));
+    Checks checks = new Checks(header(Map.of()), finding -> rules.add(finding.ruleId()));
     events.forEach(checks::on);
     checks.end();
     rules.remove("kv-answered"); // No server takes part here.
@@ -120,7 +121,7 @@ class RecordedOrderTest {
     call(C1, "read", null);
     done(C1, "read", "old");
 
-    assertThat(findingsOfRegister().get(0).cause()).isEqualTo("made-up");
+    assertThat(findingsOfRegister().get(0).cause()).isEqualTo(Cause.MADE_UP);
   }
 
   @Test
@@ -165,7 +166,7 @@ class RecordedOrderTest {
     served(C0, "read", null, "old");
     Finding found = findingsOfRegister().get(0);
 
-    assertThat(found.rule()).isEqualTo("linearizable");
+    assertThat(found.ruleId()).isEqualTo("linearizable");
     assertThat(found.facts().anomaly()).isEqualTo(Anomaly.STALE_READ);
     assertThat(found.marks()).containsExactly(written, found.at());
   }
@@ -178,7 +179,7 @@ class RecordedOrderTest {
     served(C0, "read", null, "old");
     Finding found = findingsOfRegister().get(0);
 
-    assertThat(found.rule()).isEqualTo("once");
+    assertThat(found.ruleId()).isEqualTo("once");
     assertThat(found.text()).as("the history allows both").contains("stale");
   }
 
@@ -219,7 +220,7 @@ class RecordedOrderTest {
   }
 
   private List<String> ofRegister() {
-    return findingsOfRegister().stream().map(Finding::rule).toList();
+    return findingsOfRegister().stream().map(Finding::ruleId).toList();
   }
 
   private List<Finding> findingsOfRegister() {

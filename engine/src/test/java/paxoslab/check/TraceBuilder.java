@@ -296,7 +296,7 @@ public final class TraceBuilder {
 
   /** The ids of the rules that are broken, in the order in which they show. */
   public List<String> broken() {
-    return findings().stream().map(Finding::rule).toList();
+    return findings().stream().map(Finding::ruleId).toList();
   }
 
   private int next() {

@@ -14,7 +14,6 @@ import paxoslab.api.PrepareReply;
 import paxoslab.host.Effect;
 import paxoslab.host.NodeList;
 import paxoslab.host.Stimulus;
-import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 import paxoslab.wire.Value;
 
@@ -37,7 +36,7 @@ class EffectValidatorTest {
         new Effect.StatusIs(-1, Fate.PENDING, null, null),
         new Effect.StatusIs(0, Fate.CHOSEN, null, null),
         new Effect.StatusIs(0, Fate.PENDING, X, null),
-        new Effect.Fault("full-points", "well done", null, List.of()));
+        new Effect.Fault(Rules.AGREEMENT, "well done", null, List.of()));
   }
 
   @ParameterizedTest
@@ -88,9 +87,8 @@ class EffectValidatorTest {
   }
 
   @Test
-  void everyFaultThatAHostMayReportNamesAKnownRule() {
-    assertThat(EffectValidator.REPORTABLE_RULES).allMatch(id -> Rules.find(id).isPresent());
-    assertThat(Rules.find(ChildHosts.RULE)).contains(HostRules.PEER_PROCESS);
+  void aHostMayNotReportThatItsProcessWasLost() {
+
     assertThat(EffectValidator.REPORTABLE_RULES).doesNotContain(ChildHosts.RULE);
   }
 }

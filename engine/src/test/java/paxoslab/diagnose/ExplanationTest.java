@@ -11,6 +11,7 @@ import paxoslab.check.TraceBuilder;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
@@ -63,7 +64,7 @@ class ExplanationTest {
     Finding unsaved = first(trace);
     int promise = unsaved.marks().get(0);
 
-    assertThat(unsaved.cause()).isEqualTo(Cause.UNWRITTEN.id());
+    assertThat(unsaved.cause()).isEqualTo(Cause.UNWRITTEN);
     assertThat(new RunIndex(trace.events()).eventOfBlamedLine(unsaved))
         .isEqualTo(promise)
         .isLessThan(unsaved.at());
@@ -152,7 +153,7 @@ class ExplanationTest {
     run.pending(2).choose(0, 2, "a").tick(2);
     Trace trace = run.trace();
     Finding finding = first(trace);
-    assertThat(finding.rule()).isEqualTo("choose-believed");
+    assertThat(finding.ruleId()).isEqualTo("choose-believed");
     assertThat(Explanation.of(finding, trace, A07).withWholeStory().text())
         .contains("choose \"a\"")
         .contains("acknowledged")
@@ -164,7 +165,7 @@ class ExplanationTest {
     Trace trace =
         TraceBuilder.peers(3).start(0, "a").start(2, "b").chosen(0, "a").chosen(2, "b").trace();
     Finding agreement =
-        Checks.run(trace).stream().filter(f -> f.rule().equals("agreement")).findFirst().get();
+        Checks.run(trace).stream().filter(f -> f.ruleId().equals("agreement")).findFirst().get();
     assertThat(Explanation.of(agreement, trace, new Heading("A02", "All agree", "0 / 5", 7)).text())
         .isEqualTo(
             """
@@ -196,7 +197,8 @@ class ExplanationTest {
   void adjacentRowsOfOneRequestShareAnArrow() {
     Trace trace = TraceBuilder.peers(3).prepare(0, 1, 3).prepare(0, 1, 3).trace();
     List<Integer> all = trace.events().stream().map(event -> event.id()).toList();
-    Finding finding = new Finding("lesson", Severity.HARD, 7, 0, "Broken.", all, null);
+    Finding finding =
+        new Finding(ViolatedRule.withId("lesson"), Severity.HARD, 7, 0, "Broken.", all, null);
 
     assertThat(Explanation.of(finding, trace, A07).story())
         .extracting(Step::who)
@@ -223,7 +225,8 @@ class ExplanationTest {
     run.start(0, "a").receive(prepare);
     List<Integer> all = run.trace().events().stream().map(event -> event.id()).toList();
     int arrival = all.get(all.size() - 1);
-    Finding finding = new Finding("lesson", Severity.HARD, arrival, 0, "Broken.", all, null);
+    Finding finding =
+        new Finding(ViolatedRule.withId("lesson"), Severity.HARD, arrival, 0, "Broken.", all, null);
 
     assertThat(Explanation.of(finding, run.trace(), A07).story())
         .anyMatch(step -> step.outcome().contains("until event " + arrival));
@@ -232,7 +235,9 @@ class ExplanationTest {
   @Test
   void linesOfATextStayBelowEachOther() {
     Trace trace = TraceBuilder.peers(3).trace();
-    Finding finding = new Finding("x", Severity.HARD, -1, -1, "Seen:\n  2 votes", List.of(), null);
+    Finding finding =
+        new Finding(
+            ViolatedRule.withId("x"), Severity.HARD, -1, -1, "Seen:\n  2 votes", List.of(), null);
     assertThat(Explanation.of(finding, trace, A07).text())
         .contains("  What broke      Seen:\n                  2 votes\n");
   }
@@ -254,7 +259,7 @@ class ExplanationTest {
     Trace trace = TraceBuilder.peers(3).trace();
     Finding finding =
         new Finding(
-            "lesson-A07",
+            ViolatedRule.withId("lesson-A07"),
             Severity.HARD,
             TraceEvent.NONE,
             TraceEvent.NONE,
@@ -270,7 +275,9 @@ class ExplanationTest {
   @Test
   void ruleThatIsNotInTheCatalogueIsNamed() {
     Trace trace = TraceBuilder.peers(3).trace();
-    Finding finding = new Finding("own-rule", Severity.HARD, 0, 0, "Broken.", List.of(99), null);
+    Finding finding =
+        new Finding(
+            ViolatedRule.withId("own-rule"), Severity.HARD, 0, 0, "Broken.", List.of(99), null);
     assertThat(Explanation.of(finding, trace, A07).text()).contains("The rule        own-rule\n");
   }
 
@@ -299,7 +306,8 @@ class ExplanationTest {
     }
     List<Integer> all = IntStream.rangeClosed(0, run.last()).boxed().toList();
     Finding finding =
-        new Finding("promise-rises", Severity.HARD, run.last(), 0, "Long.", all, null);
+        new Finding(
+            ViolatedRule.withId("promise-rises"), Severity.HARD, run.last(), 0, "Long.", all, null);
     Explanation told = Explanation.of(finding, run.trace(), A07);
     assertThat(told.story()).hasSize(12);
     assertThat(told.story().get(0).id()).isZero();

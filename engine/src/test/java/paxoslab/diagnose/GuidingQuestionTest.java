@@ -14,6 +14,8 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
+import paxoslab.rules.ViolationCause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -74,11 +76,11 @@ class GuidingQuestionTest {
     RuleEntry law = RuleEntry.ofLab(Severity.HARD, "one-vote", "One vote.", "Raft", "Who votes?");
     Finding violation = Finding.of(law, "Broken.").by(law).at(run.last(), 1);
     TraceIndex index = new TraceIndex(run.trace());
-    String cause = Cause.WRITTEN_WRONG.id();
+    Cause cause = Cause.WRITTEN_WRONG;
 
     assertThat(GuidingQuestion.compose(violation, index)).isEqualTo(law.question());
     assertThat(GuidingQuestion.compose(violation.because(cause), index))
-        .isEqualTo(question(Rules.PROMISE_KEPT, run.last(), cause));
+        .isEqualTo(question(Rules.PROMISE_KEPT, run.last(), cause.id()));
   }
 
   @Test
@@ -104,7 +106,9 @@ class GuidingQuestionTest {
 
   private String question(RuleEntry rule, int at, @Nullable String cause) {
     Finding finding =
-        new Finding(rule.id(), rule.severity(), at, 1, "Broken.", List.of(), null).because(cause);
+        new Finding(
+                ViolatedRule.withId(rule.id()), rule.severity(), at, 1, "Broken.", List.of(), null)
+            .because(cause == null ? null : ViolationCause.withId(cause));
     return GuidingQuestion.compose(finding, new TraceIndex(run.trace()));
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.check.TraceBuilder;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
@@ -13,7 +14,9 @@ import paxoslab.trace.Trace;
 class QuorumSummaryTest {
   private static List<String> lines(String rule, TraceBuilder run) {
     Trace trace = run.trace();
-    Finding finding = new Finding(rule, Severity.HARD, run.last(), 0, "Broken.", List.of(), null);
+    Finding finding =
+        new Finding(
+            ViolatedRule.withId(rule), Severity.HARD, run.last(), 0, "Broken.", List.of(), null);
     return QuorumSummary.describe(finding, trace, new EventText(new TraceIndex(trace)));
   }
 

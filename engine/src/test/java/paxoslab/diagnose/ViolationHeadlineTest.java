@@ -11,6 +11,8 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
+import paxoslab.rules.ViolationCause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TextOnlyFindings;
@@ -43,7 +45,15 @@ class ViolationHeadlineTest {
 
   @Test
   void anOperationIsNotCalledLateSinceTheEventLimitMayHaveEndedTheWait() {
-    Finding open = new Finding("progress", Severity.BOUND, 0, 1, "x".repeat(100), List.of(), null);
+    Finding open =
+        new Finding(
+            ViolatedRule.withId("progress"),
+            Severity.BOUND,
+            0,
+            1,
+            "x".repeat(100),
+            List.of(),
+            null);
 
     assertThat(ViolationHeadline.shortText(open, TRACE))
         .contains("complete")
@@ -66,7 +76,14 @@ class ViolationHeadlineTest {
             new TraceEvent.Invoke(2, 0, 0, "get", 0, "a", null),
             new TraceEvent.Return(3, 0, 0, "get", 0, TraceBuilder.text(""), none));
     Finding wrong =
-        new Finding("linearizable", Severity.HARD, 3, 0, "Wrong.", List.of(0, 1, 2, 3), null);
+        new Finding(
+            ViolatedRule.withId("linearizable"),
+            Severity.HARD,
+            3,
+            0,
+            "Wrong.",
+            List.of(0, 1, 2, 3),
+            null);
 
     Trace run = new Trace(TRACE.header(), List.of(), events, List.of());
     Finding known = wrong.with(wrong.facts().withValues(List.of(), List.of("\"right\"")));
@@ -87,7 +104,7 @@ class ViolationHeadlineTest {
   void aDecisionThatSomePeersKnowIsNotCalledMissing() {
     Finding late =
         new Finding(
-            "decides-after-heal",
+            ViolatedRule.withId("decides-after-heal"),
             Severity.BOUND,
             TraceEvent.NONE,
             0,
@@ -99,7 +116,7 @@ class ViolationHeadlineTest {
     Trace trace = TraceBuilder.peers(3).trace();
 
     assertThat(ViolationHeadline.shortText(late, trace)).isEqualTo("A peer still lacks a decision");
-    assertThat(ViolationHeadline.shortText(withCause.because(Cause.CHOOSE_UNSENT.id()), trace))
+    assertThat(ViolationHeadline.shortText(withCause.because(Cause.CHOOSE_UNSENT), trace))
         .isEqualTo("p0 didn't send the decision to every peer");
   }
 
@@ -115,14 +132,16 @@ class ViolationHeadlineTest {
       String cause, String reason, String verdict) {
     Finding late =
         new Finding(
-            "decides-after-heal",
+            ViolatedRule.withId("decides-after-heal"),
             Severity.BOUND,
             TraceEvent.NONE,
             2,
             "instance 4 is undecided after 400 ms of virtual time: " + reason + ", but still waits",
             List.of(),
             null);
-    assertThat(ViolationHeadline.shortText(late.because(cause), TraceBuilder.peers(3).trace()))
+    assertThat(
+            ViolationHeadline.shortText(
+                late.because(ViolationCause.withId(cause)), TraceBuilder.peers(3).trace()))
         .startsWith(verdict);
   }
 
@@ -130,7 +149,14 @@ class ViolationHeadlineTest {
   void aPeerThatOnlyRepliesIsNotSaidToSend() {
     String text = "p1 replies to updateDoneSeqs with ok = false, so p0 keeps sending it done(3).";
     Finding noise =
-        new Finding("quiet-when-done", Severity.BOUND, TraceEvent.NONE, 1, text, List.of(), null);
+        new Finding(
+            ViolatedRule.withId("quiet-when-done"),
+            Severity.BOUND,
+            TraceEvent.NONE,
+            1,
+            text,
+            List.of(),
+            null);
 
     assertThat(ViolationHeadline.shortText(noise, TRACE)).startsWith("p1").doesNotContain("send");
   }
@@ -139,10 +165,17 @@ class ViolationHeadlineTest {
   void labInvariantWithAPaxosRuleIdDoesNotGetThePaxosHeadline() {
     Trace trace = TraceBuilder.peers(3).trace();
     Finding finding =
-        new Finding("promise-kept", Severity.HARD, 0, 1, "s1 voted twice.", List.of(), null);
+        new Finding(
+            ViolatedRule.withId("promise-kept"),
+            Severity.HARD,
+            0,
+            1,
+            "s1 voted twice.",
+            List.of(),
+            null);
 
     assertThat(ViolationHeadline.shortText(finding, trace)).isEqualTo("p1 broke its promise");
-    assertThat(ViolationHeadline.shortText(ofLaw(finding.rule(), finding.text()), trace))
+    assertThat(ViolationHeadline.shortText(ofLaw(finding.ruleId(), finding.text()), trace))
         .isEqualTo("s1 voted twice");
   }
 
@@ -167,7 +200,8 @@ class ViolationHeadlineTest {
   @Test
   void headlineSaysWhatIsWrongInsteadOfOnlyANumber() {
     String text = "p2 returns max() = 5, but it has started or heard of no instance above 4.";
-    Finding finding = new Finding("max-law", Severity.HARD, 0, 2, text, List.of(), null);
+    Finding finding =
+        new Finding(ViolatedRule.withId("max-law"), Severity.HARD, 0, 2, text, List.of(), null);
 
     assertThat(ViolationHeadline.shortText(finding, TraceBuilder.peers(3).trace()))
         .isEqualTo("p2's max() was wrong");
@@ -177,7 +211,7 @@ class ViolationHeadlineTest {
   void headlineDistinguishesPromisesThatReportTooMuchOrTooLittle() {
     Finding tooMuch =
         new Finding(
-            "promise-honest",
+            ViolatedRule.withId("promise-honest"),
             Severity.HARD,
             0,
             1,

@@ -66,7 +66,7 @@ class ExhaustiveSearchTest {
     ExhaustiveSearch all =
         new ExhaustiveSearch(flawed, pool, new LocalHosts(flawed), new Scope(3, 2, 1));
     RunResult failing = all.run(() -> true, traces -> {}).orElseThrow();
-    assertThat(failing.failure()).map(Finding::rule).contains("promise-kept");
+    assertThat(failing.failure()).map(Finding::ruleId).contains("promise-kept");
     ShrinkResult shrunk = new ScheduleRunner(flawed, pool, new Scope(3, 2, 1)).shrink(failing);
     assertThat(shrunk.steps()).isLessThanOrEqualTo(10);
     assertThat(

@@ -89,12 +89,12 @@ class ScheduleRunnerTest {
     ScheduleRunner schedules = new ScheduleRunner(GoodPeer.but(line, broken), pool, DUEL);
     RandomSearch search = new RandomSearch(schedules);
     RunResult failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
-    String rule = failing.failure().map(Finding::rule).orElseThrow();
+    String rule = failing.failure().map(Finding::ruleId).orElseThrow();
     assertThat(rule).isIn("promise-kept", "promise-rises");
     ShrinkResult shrunk = schedules.findShortest(failing);
     assertThat(shrunk.steps()).isLessThanOrEqualTo(14);
     assertThat(shrunk.steps()).isLessThanOrEqualTo(schedules.shrink(failing).steps());
-    assertThat(shrunk.trace().findings()).extracting(Finding::rule).contains(rule);
+    assertThat(shrunk.trace().findings()).extracting(Finding::ruleId).contains(rule);
   }
 
   @Test
@@ -104,7 +104,7 @@ class ScheduleRunnerTest {
             "for (int round = 1; !over(seq); round++)", "for (int round = 1; round < 2; round++)");
     RandomSearch search = new RandomSearch(new ScheduleRunner(flawed, pool, DUEL));
     RunResult failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
-    assertThat(failing.failure()).map(Finding::rule).contains("decides-after-heal");
+    assertThat(failing.failure()).map(Finding::ruleId).contains("decides-after-heal");
   }
 
   @Test
@@ -113,7 +113,7 @@ class ScheduleRunnerTest {
         GoodPeer.but("slot.np = args.n();", "slot.np = args.n() / (args.n() > 3 ? 0 : 1);");
     RandomSearch search = new RandomSearch(new ScheduleRunner(flawed, pool, DUEL));
     RunResult failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
-    assertThat(failing.failure()).map(Finding::rule).contains("exception-escaped");
+    assertThat(failing.failure()).map(Finding::ruleId).contains("exception-escaped");
   }
 
   @Test

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Test;
 import paxoslab.api.PrepareArgs;
 import paxoslab.explore.Shrinker.Experiment;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
+import paxoslab.rules.ViolationCause;
 import paxoslab.sim.Choices;
 import paxoslab.sim.DroppableMessages;
 import paxoslab.trace.Choice;
@@ -57,7 +59,7 @@ class ShrinkerTest {
 
   private static Finding finding(String rule) {
     Severity severity = rule.equals("rpc-budget") ? Severity.BOUND : Severity.HARD;
-    return new Finding(rule, severity, 0, 0, "It broke.", List.of(), null);
+    return new Finding(ViolatedRule.withId(rule), severity, 0, 0, "It broke.", List.of(), null);
   }
 
   private static RunResult run(
@@ -210,10 +212,13 @@ class ShrinkerTest {
     Experiment experiment =
         (choices, most) -> {
           String cause = choices.containsKey("a0") ? "original" : "other";
-          return run(choices, List.of(), List.of(finding(rule).because(cause)));
+          return run(
+              choices,
+              List.of(),
+              List.of(finding(rule).because(cause == null ? null : ViolationCause.withId(cause))));
         };
     RunResult failing = experiment.run(Map.of("a0", 1L), Integer.MAX_VALUE);
-    return shrink(experiment, failing).trace().failure().orElseThrow().cause();
+    return shrink(experiment, failing).trace().failure().orElseThrow().cause().id();
   }
 
   @Test
@@ -234,7 +239,7 @@ class ShrinkerTest {
         scenario(happens -> happens.contains("s7") ? "promise-kept" : "promise-rises");
     ShrinkResult shrunk = shrink(experiment, runWithAllChoices(experiment));
     assertThat(noteTexts(shrunk)).containsExactly("s7");
-    assertThat(shrunk.trace().findings().get(0).rule()).isEqualTo("promise-kept");
+    assertThat(shrunk.trace().findings().get(0).ruleId()).isEqualTo("promise-kept");
   }
 
   @Test

@@ -35,7 +35,7 @@ class FaultTrialTest {
 
     assertThat(verdict.asDemanded()).isTrue();
     assertThat(verdict.lesson()).isEqualTo("T02");
-    assertThat(verdict.finding().rule()).isEqualTo("max-law");
+    assertThat(verdict.finding().ruleId()).isEqualTo("max-law");
     assertThat(verdict.noticedRuns()).isEqualTo(2);
     assertThat(verdict.runs()).as("of the lesson that noticed it").isEqualTo(2);
   }
@@ -86,7 +86,7 @@ class FaultTrialTest {
     FaultVerdict verdict = run(fault("agreement", "Math.max(max, seq)", "seq + 1"), false);
 
     assertThat(verdict.noticed()).isEqualTo(Noticed.BY_ANOTHER_RULE);
-    assertThat(verdict.finding().rule()).isEqualTo("max-law");
+    assertThat(verdict.finding().ruleId()).isEqualTo("max-law");
   }
 
   @Test

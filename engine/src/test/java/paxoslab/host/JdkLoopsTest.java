@@ -64,7 +64,7 @@ class JdkLoopsTest {
           .isInstanceOfSatisfying(
               StuckTaskException.class,
               stuck -> {
-                assertThat(stuck.why().rule()).isEqualTo(HostRules.BUSY_LOOP.id());
+                assertThat(stuck.why().rule()).isEqualTo(HostRules.BUSY_LOOP);
                 assertThat(stuck.why().where()).endsWith(PeerSource.here(code));
               });
       assertThat(
@@ -96,7 +96,7 @@ class JdkLoopsTest {
           .map(Effect.Fault.class::cast)
           .singleElement()
           .satisfies(fault -> {
-            assertThat(fault.cause()).isEqualTo(Cause.MEMORY_FILLED.id());
+            assertThat(fault.cause()).isEqualTo(Cause.MEMORY_FILLED);
             assertThat(fault.where()).endsWith(PeerSource.here(code));
           });
       stage.stop(List.of(host));

@@ -8,12 +8,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import paxoslab.host.local.LocalHost;
 import paxoslab.rules.Cause;
-import paxoslab.rules.Rules;
+import paxoslab.rules.HostRules;
 import paxoslab.sim.Rig;
 import paxoslab.solution.Solution;
 import paxoslab.wire.Value;
@@ -254,7 +255,7 @@ public class StageTest {
           .isInstanceOfSatisfying(
               StuckTaskException.class,
               stuck -> {
-                assertThat(stuck.why().rule()).isEqualTo("lock-held-while-waiting");
+                assertThat(stuck.why().rule()).isEqualTo(HostRules.LOCK_HELD_WHILE_WAITING);
                 assertThat(stuck.why().where()).endsWith(PeerSource.here(code));
               });
     }
@@ -302,11 +303,11 @@ public class StageTest {
           .singleElement()
           .satisfies(effect -> {
             Effect.Fault fault = (Effect.Fault) effect;
-            assertThat(fault.rule()).isEqualTo("run-limits");
+            assertThat(fault.rule()).isEqualTo(HostRules.RUN_LIMITS);
             // Which of the two limits it reaches first depends on the machine.
             assertThat(fault.text()).startsWith("the run takes up more than ");
             assertThat(fault.where()).endsWith(PeerSource.here(code));
-            assertThat(Cause.question(Rules.find(fault.rule()), fault.cause())).contains("keep");
+            assertThat(Cause.question(Optional.of(fault.rule()), fault.cause())).contains("keep");
           });
     }
   }
@@ -366,7 +367,7 @@ public class StageTest {
       assertThat(effects.stream().filter(Effect.Fault.class::isInstance))
           .singleElement()
           .satisfies(fault -> {
-            assertThat(((Effect.Fault) fault).rule()).isEqualTo("task-leak");
+            assertThat(((Effect.Fault) fault).rule()).isEqualTo(HostRules.TASK_LEAK);
             assertThat(((Effect.Fault) fault).text())
                 .startsWith("too many tasks wait at the same time;")
                 .contains("PaxosPeer.java:");

@@ -42,7 +42,7 @@ class ExactLimitsTest {
       return new LessonRunner(PeerSource.peer(code), pool)
           .run(test, 1)
           .failure()
-          .map(Finding::rule);
+          .map(Finding::ruleId);
     }
   }
 

@@ -58,7 +58,7 @@ abstract class MisbehavingPeers {
   void lessonEndsWithTheRuleAndTheLine(Case c) {
     SeedRun run = play(PeerSource.peer(c.construct, c.code));
     Finding failure = run.failure().orElseThrow();
-    assertThat(failure.rule()).as(failure.toString()).isEqualTo(c.rule);
+    assertThat(failure.ruleId()).as(failure.toString()).isEqualTo(c.rule);
     for (String part : c.says.split("\\*", -1)) {
       assertThat(failure.text()).contains(part);
     }

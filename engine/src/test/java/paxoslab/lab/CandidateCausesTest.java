@@ -8,6 +8,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
@@ -52,7 +53,14 @@ class CandidateCausesTest {
   }
 
   private static Finding violation(String rule, TraceEvent at) {
-    return new Finding(rule, Severity.HARD, at.id(), at.peer(), "Wrong.", List.of(at.id()), null);
+    return new Finding(
+        ViolatedRule.withId(rule),
+        Severity.HARD,
+        at.id(),
+        at.peer(),
+        "Wrong.",
+        List.of(at.id()),
+        null);
   }
 
   private Finding wrongResult() {
@@ -69,13 +77,13 @@ class CandidateCausesTest {
     explain(reply(true, "old"));
 
     assertThat(causes.causeOf(stall())).isEqualTo(stall());
-    assertThat(causes.causeOf(wrongResult()).rule()).isEqualTo(EXPLAINED);
+    assertThat(causes.causeOf(wrongResult()).ruleId()).isEqualTo(EXPLAINED);
   }
 
   @Test
   void rejectionExplainsAStallButNoWrongResult() {
     explain(reply(false, ""));
-    assertThat(causes.causeOf(stall()).rule()).isEqualTo(EXPLAINED);
+    assertThat(causes.causeOf(stall()).ruleId()).isEqualTo(EXPLAINED);
 
     reply(true, "old");
     Finding wrong = wrongResult();
@@ -85,7 +93,7 @@ class CandidateCausesTest {
   @Test
   void noReplyExplainsAResultThatTheClientMadeUp() {
     explain(reply(true, "old"));
-    Finding madeUp = wrongResult().because(Cause.MADE_UP.id());
+    Finding madeUp = wrongResult().because(Cause.MADE_UP);
 
     assertThat(causes.causeOf(madeUp)).isEqualTo(madeUp);
   }
@@ -96,9 +104,9 @@ class CandidateCausesTest {
     causes.add(earlier, SERVER, CLIENT, () -> violation(EXPLAINED, earlier));
     TraceEvent later = add(new TraceEvent.Timer(events.size(), 0, SERVER, NONE));
 
-    Finding reported = causes.causeOf(violation("exception", later).because(Cause.BAD_INDEX.id()));
+    Finding reported = causes.causeOf(violation("exception", later).because(Cause.BAD_INDEX));
 
-    assertThat(reported.rule()).isEqualTo(EXPLAINED);
+    assertThat(reported.ruleId()).isEqualTo(EXPLAINED);
     assertThat(reported.at()).isEqualTo(later.id());
     assertThat(reported.steps()).extracting(Finding.Step::event).endsWith(later.id());
   }

@@ -69,7 +69,7 @@ class CauseFirstTest {
     SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", sameTerm, wrong, "T01");
     Finding finding = run.failure().orElseThrow();
 
-    assertThat(finding.rule()).isEqualTo("good-candidate");
+    assertThat(finding.ruleId()).isEqualTo("good-candidate");
     assertThat(finding.steps()).extracting(Finding.Step::event).doesNotHaveDuplicates();
   }
 
@@ -79,7 +79,7 @@ class CauseFirstTest {
     String itself = all.replace("servers", "List.of(me)");
     SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", all, itself, "T01");
 
-    assertThat(run.failure().orElseThrow().rule()).isEqualTo("asks-at-once");
+    assertThat(run.failure().orElseThrow().ruleId()).isEqualTo("asks-at-once");
   }
 
   @Test
@@ -89,7 +89,7 @@ class CauseFirstTest {
     SeedRun run = FaultyRun.mutated(folder, "raft", "RaftServer.java", next, same, "T03");
     Finding finding = run.failure().orElseThrow();
 
-    assertThat(finding.rule()).isEqualTo("one-vote");
+    assertThat(finding.ruleId()).isEqualTo("one-vote");
     assertThat(finding.ruleInWords().orElseThrow().question()).contains("new term");
   }
 
@@ -98,7 +98,7 @@ class CauseFirstTest {
     SeedRun run =
         FaultyRun.mutated(folder, "raft", "RaftServer.java", "old.complete(null);", "{}", "T11");
 
-    assertThat(run.failure().orElseThrow().rule()).isEqualTo("leader-serves");
+    assertThat(run.failure().orElseThrow().ruleId()).isEqualTo("leader-serves");
   }
 
   @Tag("ci")

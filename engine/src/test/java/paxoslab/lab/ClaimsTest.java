@@ -78,7 +78,7 @@ class ClaimsTest {
   void badClaimsOnlyWarnInATestWithPoints(String code) {
     SeedRun run = run(claiming(code), "I01");
     assertSameRunAsWithoutClaims(run, "I01");
-    assertThat(run.advice()).extracting(Finding::rule).containsExactly(RULE);
+    assertThat(run.advice()).extracting(Finding::ruleId).containsExactly(RULE);
   }
 
   @Test
@@ -87,7 +87,7 @@ class ClaimsTest {
     SeedRun run = run(claiming("env.claim(\"the leader\", servers.get(me));"), "I13");
 
     Finding failure = run.failure().orElseThrow();
-    assertThat(failure.rule()).isEqualTo(RULE);
+    assertThat(failure.ruleId()).isEqualTo(RULE);
     assertThat(failure.text()).contains("the leader", "\"s0\"", "\"s1\"");
     assertThat(failure.where()).startsWith("StoreServer.java:");
     assertThat(failure.evidence()).hasSize(2);

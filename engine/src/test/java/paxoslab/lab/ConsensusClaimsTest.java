@@ -26,7 +26,7 @@ class ConsensusClaimsTest {
             folder, "raft", "RaftServer.java", "startElection();", asksOnceInVain, "T10");
     Finding failure = run.failure().orElseThrow();
 
-    assertThat(failure.rule()).isEqualTo("overdue-election");
+    assertThat(failure.ruleId()).isEqualTo("overdue-election");
     assertThat(run.trace().events())
         .filteredOn(event -> event instanceof Send && event.peer() == failure.peer())
         .isNotEmpty()
@@ -67,7 +67,7 @@ class ConsensusClaimsTest {
             folder, "raft", "RaftServer.java", originalCode, "entries, log.size());", "T09");
     Finding failure = run.failure().orElseThrow();
 
-    assertThat(failure.rule()).isEqualTo("majority-first");
+    assertThat(failure.ruleId()).isEqualTo("majority-first");
     assertThat(failure.facts().fields()).contains("leaderCommit");
   }
 
@@ -78,7 +78,7 @@ class ConsensusClaimsTest {
             folder, "multipaxos", "Replica.java", "return executed;", "return -1;", "H03");
     Finding failure = run.failure().orElseThrow();
 
-    assertThat(failure.rule()).isEqualTo("highest-ballot");
+    assertThat(failure.ruleId()).isEqualTo("highest-ballot");
     assertThat(failure.text()).doesNotContain("snapshot");
   }
 }

@@ -14,7 +14,8 @@ final class DeclaredFacts {
   /** Unless votes count, a diagram may leave out a server that the facts lack. */
   static void assertHaveTheHeadlinesServers(InstalledLab lab, Finding violation, Trace trace) {
     boolean ofLaw =
-        lab.declaration().laws().stream().anyMatch(law -> law.rule().id().equals(violation.rule()));
+        lab.declaration().laws().stream()
+            .anyMatch(law -> law.rule().id().equals(violation.ruleId()));
     if (!ofLaw || violation.facts().countsVotes()) {
       return;
     }
@@ -24,7 +25,7 @@ final class DeclaredFacts {
             withoutSteps, trace.header(), new RunIndex(trace.events()));
     assertThat(guessed.facts().nodes())
         .filteredOn(node -> trace.header().nodes().get(node).isPeer())
-        .as("%s must declare its servers with involves(): %s", violation.rule(), violation.text())
+        .as("%s must declare its servers with involves(): %s", violation.ruleId(), violation.text())
         .isSubsetOf(violation.facts().nodes());
   }
 }

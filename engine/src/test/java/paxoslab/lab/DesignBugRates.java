@@ -73,7 +73,7 @@ class DesignBugRates {
       for (int seed = 1; seed <= test.seeds(); seed++) {
         Finding failure = runner.run(test, seed).failure().orElse(null);
         if (failure != null) {
-          return "%s, seed %d, %s".formatted(test.id(), seed, failure.rule());
+          return "%s, seed %d, %s".formatted(test.id(), seed, failure.ruleId());
         }
       }
     }

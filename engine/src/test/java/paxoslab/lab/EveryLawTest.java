@@ -84,7 +84,7 @@ class EveryLawTest {
       SeedRun failed =
           LongStream.rangeClosed(1, test.seeds())
               .mapToObj(seed -> runner.run(test, seed))
-              .filter(run -> run.failure().map(Finding::rule).filter(rule::equals).isPresent())
+              .filter(run -> run.failure().map(Finding::ruleId).filter(rule::equals).isPresent())
               .findFirst()
               .orElseThrow(
                   () -> new AssertionError("no run of " + test.id() + " violates " + rule));

@@ -136,7 +136,7 @@ class LabLessonsTest {
   @Test
   void reportAsksTheQuestionOfTheExpectation() {
     Finding finding = play("reference", "Y01").firstFailure().orElseThrow().failure().orElseThrow();
-    assertThat(finding.rule()).isEqualTo("lesson");
+    assertThat(finding.ruleId()).isEqualTo("lesson");
     assertThat(Cause.question(finding.ruleInWords(), finding.cause())).isEqualTo("Who swaps?");
   }
 
@@ -154,9 +154,9 @@ class LabLessonsTest {
     LessonResult slow = play("reference", "Y03");
 
     assertThat(slow.passed()).isTrue();
-    assertThat(slow.runs().get(0).advice()).extracting(Finding::rule).containsExactly("progress");
-    assertThat(failure("Y04").rule()).isEqualTo("progress");
-    assertThat(failure("Y05").rule()).as("on another channel").isEqualTo("progress");
+    assertThat(slow.runs().get(0).advice()).extracting(Finding::ruleId).containsExactly("progress");
+    assertThat(failure("Y04").ruleId()).isEqualTo("progress");
+    assertThat(failure("Y05").ruleId()).as("on another channel").isEqualTo("progress");
   }
 
   @Test
@@ -170,9 +170,9 @@ class LabLessonsTest {
   @Test
   void silenceCountsAsUnwrittenCodeOnlyWhileThereAreStubs() {
     assertThat(play("skeleton", "Y07").firstFailure().flatMap(SeedRun::failure))
-        .map(Finding::rule)
+        .map(Finding::ruleId)
         .contains("not-implemented");
-    assertThat(failure("Y07").rule()).isEqualTo("lesson");
+    assertThat(failure("Y07").ruleId()).isEqualTo("lesson");
   }
 
   @Test

@@ -32,7 +32,7 @@ class MalformedMessagesTest {
     Finding failure =
         failure("raft", "RaftServer.java", entries, "List<Entry> entries = null;", "T01");
 
-    assertThat(failure.rule()).isEqualTo(HostRules.UNSENDABLE_VALUE.id());
+    assertThat(failure.ruleId()).isEqualTo(HostRules.UNSENDABLE_VALUE.id());
     assertThat(failure.text()).contains("EntriesArgs", "entries");
     assertThat(failure.line()).contains("RaftServer.java");
   }
@@ -43,7 +43,7 @@ class MalformedMessagesTest {
     Finding failure =
         failure("raft", "RaftServer.java", reply, "? new WriteReply(true, null)", "T09");
 
-    assertThat(failure.rule()).isEqualTo(HostRules.UNSENDABLE_VALUE.id());
+    assertThat(failure.ruleId()).isEqualTo(HostRules.UNSENDABLE_VALUE.id());
     assertThat(failure.text()).contains("WriteReply", "text");
   }
 
@@ -77,6 +77,6 @@ class MalformedMessagesTest {
             .toList();
 
     assertThat(replies).isNotEmpty().allMatch(reply -> ((LabReply) reply.msg()).isRejection());
-    assertThat(run.failure().orElseThrow().rule()).isEqualTo("next-index");
+    assertThat(run.failure().orElseThrow().ruleId()).isEqualTo("next-index");
   }
 }

@@ -42,6 +42,8 @@ class MalformedViewsTest {
     Path fault =
         Files.writeString(folder.resolve("own.fault"), FAULT.formatted(file, code, replacement));
 
-    assertThat(FaultyRun.of("backup", fault, "V08", 1).failure()).map(Finding::rule).contains(rule);
+    assertThat(FaultyRun.of("backup", fault, "V08", 1).failure())
+        .map(Finding::ruleId)
+        .contains(rule);
   }
 }

@@ -406,7 +406,7 @@ class NewLabTest {
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(GoodPeer.solution(), pool).run(LessonMethod.of(lab).get(0), 1);
       assertThat(run.failure())
-          .hasValueSatisfying(f -> assertThat(f.rule()).isEqualTo("not-implemented"));
+          .hasValueSatisfying(f -> assertThat(f.ruleId()).isEqualTo("not-implemented"));
     }
   }
 }

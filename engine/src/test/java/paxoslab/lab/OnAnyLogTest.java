@@ -105,7 +105,7 @@ class OnAnyLogTest {
         new FaultTrial(raft.referenceInStudentPackage(PROJECT), List.of())
             .broken(FaultFile.read(raft.seededBugFolder().resolve(fault + ".fault")));
     assertThat(failure(SolutionCompiler.compile(store()), wrong, lesson))
-        .extracting(Finding::rule)
+        .extracting(Finding::ruleId)
         .isEqualTo(rule);
   }
 

@@ -31,7 +31,7 @@ class ProvenLaterTest {
   void indexExceptionIsReportedWithTheWrongIndex() {
     Finding finding = failure("raft", "next-index-underflows", "T12", 5);
 
-    assertThat(finding.rule()).isEqualTo("next-index");
+    assertThat(finding.ruleId()).isEqualTo("next-index");
     assertThat(finding.text())
         .containsPattern("^s2 got \\d+ rejections in a row from s0")
         .endsWith(" Then IndexOutOfBoundsException (fromIndex = -1) escaped from a callback.");

@@ -78,7 +78,7 @@ class ProvidedCodeTest {
     long line = text.substring(0, text.indexOf(unsendable) + 1).lines().count();
 
     Finding failure = run(lab, store, REFERENCE, "J01").failure().orElseThrow();
-    assertThat(failure.rule()).isEqualTo(HostRules.UNSENDABLE_VALUE.id());
+    assertThat(failure.ruleId()).isEqualTo(HostRules.UNSENDABLE_VALUE.id());
     assertThat(failure.where()).endsWith("StoreServer.java:" + line);
   }
 

@@ -66,7 +66,7 @@ class RaftEvidenceTest {
   void leaderThatDoesNotCountItselfIsBlamedForTheReplyAtWhichItCommits() {
     Failed old = failed("snapshots", false, COMMITS, COMMITS.replace("&&", "||"), "U03", 2);
 
-    assertThat(old.finding.rule()).isEqualTo("own-term");
+    assertThat(old.finding.ruleId()).isEqualTo("own-term");
     assertThat(old.replies()).hasSize(2).last().isEqualTo(old.blamed());
   }
 
@@ -82,7 +82,7 @@ class RaftEvidenceTest {
     String adds = "log.add(entry);";
     Failed grown = failed("raft", false, adds, adds + adds, "T17", 1);
 
-    assertThat(grown.finding.rule()).isEqualTo("own-log");
+    assertThat(grown.finding.ruleId()).isEqualTo("own-log");
     assertThat(grown.blamed()).isInstanceOf(TraceEvent.Disk.class);
   }
 
@@ -91,7 +91,7 @@ class RaftEvidenceTest {
     String skips = "Math.max(0, commit - before)";
     Failed moved = failed("snapshots", true, skips, skips.replace("max", "min"), "U09", 1);
 
-    assertThat(moved.finding.rule()).isEqualTo("keeps-entries");
+    assertThat(moved.finding.ruleId()).isEqualTo("keeps-entries");
     assertThat(moved.blamed()).isInstanceOf(TraceEvent.Disk.class);
   }
 
@@ -109,7 +109,7 @@ class RaftEvidenceTest {
     String heeds = "heed(reply.term());\n              if (!leading";
     Failed stale = failed("raft", true, heeds, "if (!leading", "T26", 10);
 
-    assertThat(stale.finding.rule()).isEqualTo("fresh-read");
+    assertThat(stale.finding.ruleId()).isEqualTo("fresh-read");
     assertThat(stale.replies()).anyMatch(reply -> reply.to() == stale.finding.peer());
   }
 

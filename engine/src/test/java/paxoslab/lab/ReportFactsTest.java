@@ -36,7 +36,7 @@ class ReportFactsTest {
     SeedRun run =
         mutated("raft", "RaftServer.java", check, "ok = args.prevLogIndex() == 0;", "T09");
 
-    assertThat(run.failure().orElseThrow().rule()).isEqualTo("keeps-entries");
+    assertThat(run.failure().orElseThrow().ruleId()).isEqualTo("keeps-entries");
     assertThat(run.failure().orElseThrow().text()).doesNotContain("lost", "deleted");
   }
 
@@ -66,7 +66,7 @@ class ReportFactsTest {
     Finding failure = run.failure().orElseThrow();
     RunIndex index = new RunIndex(run.trace().events());
 
-    assertThat(failure.rule()).isEqualTo("promise-kept");
+    assertThat(failure.ruleId()).isEqualTo("promise-kept");
     assertThat(failure.evidence())
         .hasSize(2)
         .allMatch(id -> failure.where().equals(index.event(id).orElseThrow().at()));
@@ -78,7 +78,7 @@ class ReportFactsTest {
     SeedRun run =
         mutated("raft", "RaftServer.java", check, "ok = env.random().nextBoolean();", "T02");
 
-    assertThat(run.failure().orElseThrow().rule()).isEqualTo("follows-leader");
+    assertThat(run.failure().orElseThrow().ruleId()).isEqualTo("follows-leader");
   }
 
   @Test
@@ -89,7 +89,7 @@ class ReportFactsTest {
     Finding failure = run.failure().orElseThrow();
     RunIndex index = new RunIndex(run.trace().events());
 
-    assertThat(failure.rule()).isEqualTo("follows-leader");
+    assertThat(failure.ruleId()).isEqualTo("follows-leader");
     assertThat(failure.evidence())
         .allMatch(id -> index.event(id).orElseThrow() instanceof TraceEvent.Reply);
     long first =
@@ -113,7 +113,7 @@ class ReportFactsTest {
     Finding failure = run.failure().orElseThrow();
     TraceEvent heartbeat = new RunIndex(run.trace().events()).event(failure.at()).orElseThrow();
 
-    assertThat(failure.rule()).isEqualTo("leader-serves");
+    assertThat(failure.ruleId()).isEqualTo("leader-serves");
     assertThat(failure.where()).isNotEqualTo(heartbeat.at());
   }
 
@@ -125,7 +125,7 @@ class ReportFactsTest {
           mutated("raft", "RaftServer.java", "startElection();", "resetElectionTimer();", test);
       Finding failure = run.failure().orElseThrow();
 
-      assertThat(failure.rule()).as(test).isEqualTo("overdue-election");
+      assertThat(failure.ruleId()).as(test).isEqualTo("overdue-election");
       assertThat(failure.line()).as(test).isNull();
     }
   }
@@ -136,7 +136,7 @@ class ReportFactsTest {
     SeedRun run = mutated("snapshots", "RaftServer.java", "log.deleteFrom(index);", "{}", "U02");
     Finding failure = run.failure().orElseThrow();
 
-    assertThat(failure.rule()).isEqualTo("keeps-entries");
+    assertThat(failure.ruleId()).isEqualTo("keeps-entries");
     assertThat(failure.text()).doesNotContain("a0");
   }
 
@@ -148,7 +148,7 @@ class ReportFactsTest {
     Finding failure = run.failure().orElseThrow();
     RunIndex index = new RunIndex(run.trace().events());
 
-    assertThat(failure.rule()).isEqualTo("leader-serves");
+    assertThat(failure.ruleId()).isEqualTo("leader-serves");
     assertThat(index.event(index.eventOfBlamedLine(failure)))
         .containsInstanceOf(TraceEvent.Deliver.class);
   }
@@ -160,7 +160,7 @@ class ReportFactsTest {
     Finding failure = run.failure().orElseThrow();
     int vote = failure.blamed().orElseThrow().event();
 
-    assertThat(failure.rule()).isEqualTo("one-vote");
+    assertThat(failure.ruleId()).isEqualTo("one-vote");
     assertThat(failure.text()).doesNotContain("Then");
     assertThat(new RunIndex(run.trace().events()).event(vote - 1))
         .containsInstanceOf(TraceEvent.Disk.class);
@@ -181,7 +181,7 @@ class ReportFactsTest {
     Finding failure =
         mutated("multipaxos", "MultipaxosServer.java", refusal, ok, "H03").failure().orElseThrow();
 
-    assertThat(failure.rule()).isEqualTo("chosen-by-majority");
+    assertThat(failure.ruleId()).isEqualTo("chosen-by-majority");
     assertThat(failure.ruleInWords().orElseThrow().question()).doesNotContain("replies");
   }
 
@@ -252,7 +252,7 @@ class ReportFactsTest {
     SeedRun run =
         FaultyRun.of("raft", Files.writeString(folder.resolve("own.fault"), fault), "T09", 1);
 
-    assertThat(run.failure().orElseThrow().rule()).isEqualTo("follows-leader");
+    assertThat(run.failure().orElseThrow().ruleId()).isEqualTo("follows-leader");
   }
 
   @Tag("ci")
@@ -281,7 +281,7 @@ class ReportFactsTest {
     SeedRun run =
         FaultyRun.of("raft", Files.writeString(folder.resolve("own.fault"), fault), "T09", 1);
 
-    assertThat(run.failure().orElseThrow().rule()).isNotEqualTo("leader-serves");
+    assertThat(run.failure().orElseThrow().ruleId()).isNotEqualTo("leader-serves");
   }
 
   @Test
@@ -385,7 +385,7 @@ class ReportFactsTest {
             "H20");
     Finding failure = run.failure().orElseThrow();
 
-    assertThat(failure.rule()).isEqualTo("snapshot-of-chosen");
+    assertThat(failure.ruleId()).isEqualTo("snapshot-of-chosen");
     assertThat(RunIndex.eventsOfType(run.trace().events(), TraceEvent.Disk.class))
         .filteredOn(write -> failure.evidence().contains(write.id()))
         .extracting(TraceEvent::peer)
@@ -408,7 +408,7 @@ class ReportFactsTest {
     Finding failure = run.failure().orElseThrow();
     RunIndex index = new RunIndex(run.trace().events());
 
-    assertThat(failure.rule()).isEqualTo("progress");
+    assertThat(failure.ruleId()).isEqualTo("progress");
     assertThat(failure.text()).contains("1 by g1", "2 by g2", "g2 to itself");
     assertThat(index.event(failure.evidence().get(0)).orElseThrow())
         .isInstanceOf(TraceEvent.Send.class);
@@ -491,14 +491,14 @@ class ReportFactsTest {
     String next = "view.number() + 1";
     SeedRun run = mutated("backup", "ViewServer.java", next, "view.number() == 1 ? 2 : 1", "V04");
 
-    assertThat(run.failure().orElseThrow().rule()).isEqualTo("view-number");
+    assertThat(run.failure().orElseThrow().ruleId()).isEqualTo("view-number");
   }
 
   @Test
   void requestToTheWrongKindOfServerIsNoExceptionInAHandler() throws IOException {
     SeedRun run = mutated("backup", "BankServer.java", "servers.get(0)", "servers.get(1)", "V01");
 
-    assertThat(run.failure().orElseThrow().cause()).isEqualTo(Cause.NO_HANDLER.id());
+    assertThat(run.failure().orElseThrow().cause()).isEqualTo(Cause.NO_HANDLER);
   }
 
   @Tag("ci")
@@ -507,14 +507,14 @@ class ReportFactsTest {
     String newer = "args.view() > stateView || args.version() > version";
     SeedRun run = mutated("backup", "BankServer.java", newer, "false", "V11");
 
-    assertThat(run.failure().orElseThrow().rule()).isNotEqualTo("later-copy");
+    assertThat(run.failure().orElseThrow().ruleId()).isNotEqualTo("later-copy");
   }
 
   @Test
   void viewWithOneServerInBothRolesIsReportedWhenItBegins() throws IOException {
     SeedRun run = FaultyRun.of("backup", "view-service-makes-the-primary-its-own-backup", "V12", 1);
 
-    assertThat(run.failure().orElseThrow().rule()).isEqualTo("one-role");
+    assertThat(run.failure().orElseThrow().ruleId()).isEqualTo("one-role");
   }
 
   @Tag("ci")
@@ -532,7 +532,7 @@ class ReportFactsTest {
   void wrongResultBeforeAnyRetryIsNotBlamedOnRepeatedExecution() throws IOException {
     SeedRun run = mutated("counter", "CounterServer.java", "int sum;", "int sum = 1;", "Z06");
 
-    assertThat(run.failure().orElseThrow().rule()).isEqualTo("linearizable");
+    assertThat(run.failure().orElseThrow().ruleId()).isEqualTo("linearizable");
   }
 
   @Test
@@ -548,7 +548,7 @@ class ReportFactsTest {
     SeedRun run = mutated("raft", "RaftServer.java", own, own.replace("==", "!="), "T19");
     Finding failure = run.failure().orElseThrow();
 
-    assertThat(failure.rule()).isEqualTo("own-term");
+    assertThat(failure.ruleId()).isEqualTo("own-term");
     assertThat(failure.steps()).noneMatch(step -> step.text().contains("adds"));
   }
 }

@@ -95,7 +95,7 @@ class SaveRestoreCheckTest {
 
   private static Finding violation(Solution store, String id) {
     Finding found = run(store, id).failure().orElseThrow();
-    assertThat(found.rule()).isEqualTo(LabRules.SAVE_RESTORE.id());
+    assertThat(found.ruleId()).isEqualTo(LabRules.SAVE_RESTORE.id());
     return found;
   }
 
@@ -122,7 +122,7 @@ class SaveRestoreCheckTest {
     SeedRun run = new LessonRunner(forgets, pool).run(FaultyRun.lesson(KV, "J08"), 3);
     Finding found = run.failure().orElseThrow();
 
-    assertThat(found.rule()).isEqualTo(LabRules.SAVE_RESTORE.id());
+    assertThat(found.ruleId()).isEqualTo(LabRules.SAVE_RESTORE.id());
     assertThat(run.trace().events())
         .filteredOn(
             event -> event instanceof TraceEvent.Reply && found.evidence().contains(event.id()))
@@ -134,7 +134,7 @@ class SaveRestoreCheckTest {
   void failureWithoutARestoreKeepsItsOwnRule() {
     Solution twoBugs =
         store(OMITS_VALUES, values("before + operation.value()", "operation.value()"));
-    assertThat(run(twoBugs, "J01").failure().orElseThrow().rule())
+    assertThat(run(twoBugs, "J01").failure().orElseThrow().ruleId())
         .isNotEqualTo(LabRules.SAVE_RESTORE.id());
   }
 
@@ -198,7 +198,7 @@ class SaveRestoreCheckTest {
                 "env.spawn(() -> values = group.replicate(new Values()));"));
     SeedRun run = run(lazy, CHECKED);
     assertThat(run.passed()).isTrue();
-    assertThat(run.advice()).extracting(Finding::rule).containsExactly("save-restore-unchecked");
+    assertThat(run.advice()).extracting(Finding::ruleId).containsExactly("save-restore-unchecked");
   }
 
   @Test

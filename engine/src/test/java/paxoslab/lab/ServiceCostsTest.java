@@ -152,7 +152,7 @@ class ServiceCostsTest {
   void copyInAFieldIsReportedWithItsPathAndLine() {
     Trace trace = run(wasteful, "Y01").trace();
     Finding found = trace.failure().orElseThrow();
-    assertThat(found.rule()).isEqualTo(LabRules.MEMORY_RELEASED.id());
+    assertThat(found.ruleId()).isEqualTo(LabRules.MEMORY_RELEASED.id());
     assertThat(found.peer()).isZero();
     assertThat(found.text()).contains("\"old\"", "LockServer.all");
     RunIndex index = new RunIndex(trace.events());
@@ -178,14 +178,14 @@ class ServiceCostsTest {
         serverThat(
             "env.spawn(() -> { env.sleep(java.time.Duration.ofDays(1)); env.log(args.text()); });");
     assertThat(run(waits, "Y01").failure())
-        .map(Finding::rule)
+        .map(Finding::ruleId)
         .contains(LabRules.MEMORY_RELEASED.id());
   }
 
   @Test
   void budgetCountsTheRequestsSinceTheEarlierCount() {
     Finding found = run(wasteful, "Y02").failure().orElseThrow();
-    assertThat(found.rule()).isEqualTo(LabRules.MESSAGE_BUDGET.id());
+    assertThat(found.ruleId()).isEqualTo(LabRules.MESSAGE_BUDGET.id());
     assertThat(found.facts().budget().rows())
         .containsExactly(new Budget.Row("SwapArgs", found.where(), 2, 0));
     assertThat(found.where()).startsWith("LockServer.java:");
@@ -196,7 +196,7 @@ class ServiceCostsTest {
     SeedRun run = run(wasteful, "Y03");
     assertThat(run.passed()).isTrue();
     assertThat(run.advice())
-        .extracting(Finding::rule)
+        .extracting(Finding::ruleId)
         .containsExactly(LabRules.MEMORY_RELEASED.id(), LabRules.MESSAGE_BUDGET.id());
   }
 

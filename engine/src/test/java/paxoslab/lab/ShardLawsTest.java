@@ -130,7 +130,7 @@ class ShardLawsTest {
     call(gone, 9, 4, APPEND, DONE);
 
     assertThat(findings(back)).isEmpty();
-    assertThat(findings(gone)).extracting(Finding::rule).containsExactly("former-owner");
+    assertThat(findings(gone)).extracting(Finding::ruleId).containsExactly("former-owner");
   }
 
   @Test
@@ -143,8 +143,8 @@ class ShardLawsTest {
     call(kept, 4, 6, give(1, 1, ""), "");
     call(replaced, 4, 6, give(1, 1, ""), "");
 
-    assertThat(findings(kept)).extracting(Finding::rule).containsExactly("latest-copy");
-    assertThat(findings(replaced)).extracting(Finding::rule).containsExactly("table-goes-along");
+    assertThat(findings(kept)).extracting(Finding::ruleId).containsExactly("latest-copy");
+    assertThat(findings(replaced)).extracting(Finding::ruleId).containsExactly("table-goes-along");
   }
 
   @Test
@@ -159,7 +159,7 @@ class ShardLawsTest {
     call(events, 9, 3, swap, DONE);
     call(events, 4, 6, give(1, 1, ""), "");
 
-    assertThat(findings(events)).extracting(Finding::rule).containsExactly("table-goes-along");
+    assertThat(findings(events)).extracting(Finding::ruleId).containsExactly("table-goes-along");
   }
 
   @Test
@@ -172,6 +172,6 @@ class ShardLawsTest {
     call(later, 4, 6, give(3, 1, ""), "");
 
     assertThat(findings(repeated)).isEmpty();
-    assertThat(findings(later)).extracting(Finding::rule).containsExactly("keys-arrive");
+    assertThat(findings(later)).extracting(Finding::ruleId).containsExactly("keys-arrive");
   }
 }

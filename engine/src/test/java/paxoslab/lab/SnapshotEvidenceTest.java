@@ -57,7 +57,7 @@ class SnapshotEvidenceTest {
 
       Finding wrong = runner.replay(test, shortened).failure().orElseThrow();
 
-      assertThat(wrong.rule()).isEqualTo("snapshot-state");
+      assertThat(wrong.ruleId()).isEqualTo("snapshot-state");
       assertThat(wrong.text()).contains("s0's snapshot").doesNotContain("s1's snapshot");
     }
   }

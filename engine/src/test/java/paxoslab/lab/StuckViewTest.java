@@ -38,7 +38,7 @@ class StuckViewTest {
 
     Finding failure = FaultyRun.of("backup", fault, "V04", 1).failure().orElseThrow();
 
-    assertThat(failure.rule()).isEqualTo("view-ends");
+    assertThat(failure.ruleId()).isEqualTo("view-ends");
     assertThat(failure.peer()).as("the view service").isZero();
   }
 

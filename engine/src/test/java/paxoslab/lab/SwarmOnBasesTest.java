@@ -58,7 +58,7 @@ class SwarmOnBasesTest {
   void aHistoryThatIsTooHardToCheckIsOnlyAWarning() throws IOException {
     SeedRun run = run("shards", "multipaxos", REFERENCE, "W19", 3041);
     assertThat(run.failure()).isEmpty();
-    assertThat(run.advice()).extracting(Finding::rule).contains("undecided");
+    assertThat(run.advice()).extracting(Finding::ruleId).contains("undecided");
   }
 
   /** 300 writes on a bare majority take more events than one wait may have. */

@@ -42,7 +42,7 @@ class MisappliedOperationTest {
   void serverThatAppliesARepeatIsBlamedAtItsWrite() {
     Finding found = locate("a", "b", List.of("a", "aa", "aab", "aab")).orElseThrow();
 
-    assertThat(found.cause()).isEqualTo(Cause.APPLIED_AGAIN.id());
+    assertThat(found.cause()).isEqualTo(Cause.APPLIED_AGAIN);
     assertThat(found.where()).isEqualTo(WRITES);
     assertThat(events.get(found.blamed().orElseThrow().event()))
         .as("the turn in which that line ran")
@@ -57,12 +57,11 @@ class MisappliedOperationTest {
   @Test
   void readThatSeemsTooEarlyIsBlamedOnAWriteThatAReplayShowsToBeWrong() {
     Finding early =
-        Finding.of(StoreRules.KV_LINEARIZABLE, "c2 read too little.")
-            .because(Cause.READ_TOO_SOON.id());
+        Finding.of(StoreRules.KV_LINEARIZABLE, "c2 read too little.").because(Cause.READ_TOO_SOON);
 
     Finding found = CauseRanking.explain(run(early, "a", "b", List.of("a", "a", "b", "b")));
 
-    assertThat(found.cause()).isEqualTo(Cause.WRITE_MISAPPLIED.id());
+    assertThat(found.cause()).isEqualTo(Cause.WRITE_MISAPPLIED);
     assertThat(found.where()).isEqualTo(WRITES);
   }
 

@@ -19,6 +19,7 @@ import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.FailedRun;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.sim.RecordedStimulus;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -53,7 +54,14 @@ class RecordReaderTest {
     Trace trace = run.trace();
     Finding late =
         CrashExplainer.explain(
-            new Finding("min-progress", Severity.BOUND, heard, 1, "Late.", List.of(heard), null),
+            new Finding(
+                ViolatedRule.withId("min-progress"),
+                Severity.BOUND,
+                heard,
+                1,
+                "Late.",
+                List.of(heard),
+                null),
             trace.header(),
             trace.events());
 
@@ -64,7 +72,7 @@ class RecordReaderTest {
   @Test
   void recordThatIsNeverReadIsNamedInsteadOfItsWrite() {
     Finding found = explain("other", BALLOT, new Value.Text("a"));
-    assertThat(found.cause()).isEqualTo(Cause.RECORD_UNREAD.id());
+    assertThat(found.cause()).isEqualTo(Cause.RECORD_UNREAD);
     assertThat(found.text()).contains("did not read other");
     assertThat(found.facts().recovery().reads()).containsExactly("vote");
   }

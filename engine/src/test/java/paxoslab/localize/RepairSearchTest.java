@@ -47,7 +47,7 @@ class RepairSearchTest {
   private record OneStep(boolean repairable) implements ScriptedNode {
     @Override
     public Outcome runMutated(int step, int mostEvents) {
-      return new Outcome(repairable && step == STEP ? null : FAILURE.rule(), 10);
+      return new Outcome(repairable && step == STEP ? null : FAILURE.ruleId(), 10);
     }
 
     @Override

@@ -59,7 +59,7 @@ class StallReportTest {
   void longBackoffIsNamedWithItsLineAndLength(String backoff) {
     Finding stall = stallOf(GoodPeer.but(BACKOFF, backoff));
 
-    assertThat(stall.cause()).isEqualTo(Cause.LONG_SLEEP.id());
+    assertThat(stall.cause()).isEqualTo(Cause.LONG_SLEEP);
     assertThat(stall.where()).isEqualTo(lineOf(BACKOFF));
     assertThat(stall.text()).contains("777 s");
   }

@@ -88,7 +88,7 @@ class RealRunTest {
   private static List<String> broken(Trace trace) {
     return Checks.run(trace).stream()
         .filter(finding -> finding.severity() != Severity.ADVICE)
-        .map(Finding::rule)
+        .map(Finding::ruleId)
         .toList();
   }
 

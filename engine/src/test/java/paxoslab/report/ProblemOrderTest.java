@@ -18,9 +18,9 @@ class ProblemOrderTest {
   private static final Finding DETECTED = finding("promise-kept", "Detected.", "P.java:1");
   private static final Finding PROVED = finding("stable", "Proved.", "P.java:2").proved();
   private static final Finding STALL =
-      finding("kv-progress", "It sleeps.", "S.java:3").because(Cause.SERVER_SILENT.id());
+      finding("kv-progress", "It sleeps.", "S.java:3").because(Cause.SERVER_SILENT);
   private static final Finding DIAGNOSED =
-      finding("kv-progress", "It repeats.", "S.java:4").because(Cause.PROPOSED_IN_MANY.id());
+      finding("kv-progress", "It repeats.", "S.java:4").because(Cause.PROPOSED_IN_MANY);
 
   /** The id's letter is the topic. */
   private static LessonResult fails(String id, Finding finding) {

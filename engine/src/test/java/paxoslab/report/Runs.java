@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
@@ -62,11 +63,12 @@ final class Runs {
   }
 
   static Finding finding(String rule, String text, String where) {
-    return new Finding(rule, Severity.HARD, 1, 0, text, List.of(), where);
+    return new Finding(ViolatedRule.withId(rule), Severity.HARD, 1, 0, text, List.of(), where);
   }
 
   static Finding advice(String rule, String text) {
-    return new Finding(rule, Severity.ADVICE, 1, 0, text, List.of(), "PaxosPeer.java:7");
+    return new Finding(
+        ViolatedRule.withId(rule), Severity.ADVICE, 1, 0, text, List.of(), "PaxosPeer.java:7");
   }
 
   static SeedRun run(LessonMethod lesson, long seed, int events, Finding... findings) {

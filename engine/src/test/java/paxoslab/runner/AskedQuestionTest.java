@@ -35,7 +35,7 @@ class AskedQuestionTest {
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(PeerSource.peer(START + code), pool).run(OneStart.LESSON, 1);
       Finding failure = run.failure().orElseThrow();
-      assertThat(failure.cause()).as(failure.toString()).isEqualTo(cause.id());
+      assertThat(failure.cause()).as(failure.toString()).isEqualTo(cause);
       assertThat(Explanation.of(failure, run.trace(), new Heading("T01", "", "", 1)).question())
           .isEqualTo(cause.question().replace("{p}", "p" + failure.peer()));
     }

@@ -32,7 +32,7 @@ class DeterminismCheckTest {
                 "* peers.size() + me;",
                 "* peers.size() + me + peers.size() * (new Object().hashCode() % 100_000_000);"));
 
-    assertThat(failure.rule()).isEqualTo("deterministic");
+    assertThat(failure.ruleId()).isEqualTo("deterministic");
     assertThat(failure.severity()).isEqualTo(Severity.HARD);
     assertThat(failure.text())
         .matches(
@@ -52,7 +52,7 @@ class DeterminismCheckTest {
     Finding failure =
         failure(GoodPeer.but(PROPOSE, "env.spawn(() -> {" + sleep + " propose(seq, wish); });"));
 
-    assertThat(failure.rule()).isEqualTo("deterministic");
+    assertThat(failure.ruleId()).isEqualTo("deterministic");
     assertThat(failure.text())
         .containsPattern("fires on p0, at [\\d.]+ ms\", now \"a timer fires on p0");
     assertThat(failure.where()).isEqualTo("PaxosPeer.java:" + lineOf(PROPOSE, 0));
@@ -72,7 +72,7 @@ class DeterminismCheckTest {
         """;
     Finding failure = failure(GoodPeer.but(PROPOSE, peer));
 
-    assertThat(failure.rule()).isEqualTo("deterministic");
+    assertThat(failure.ruleId()).isEqualTo("deterministic");
     assertThat(failure.text())
         .contains("ConcurrentHashMap is in the order of its keys' hash codes")
         .contains("use a LinkedHashMap");
@@ -103,7 +103,7 @@ class DeterminismCheckTest {
             .firstFailure()
             .orElseThrow();
     assertThat(run.trace().findings())
-        .extracting(Finding::rule)
+        .extracting(Finding::ruleId)
         .startsWith("deterministic")
         .contains("value-proposed");
     assertThat(run.trace().events()).isNotEmpty();

@@ -45,7 +45,7 @@ class FilledMemoryTest {
     try (CarrierPool pool = new CarrierPool()) {
       Finding full = play(new LessonRunner(PeerSource.peer(code), pool)).failure().orElseThrow();
 
-      assertThat(full.cause()).isEqualTo(Cause.MEMORY_FILLED.id());
+      assertThat(full.cause()).isEqualTo(Cause.MEMORY_FILLED);
       assertThat(full.text()).contains(" 500 MB");
       assertThat(full.where()).endsWith(PeerSource.here(code));
     }
@@ -95,7 +95,7 @@ class FilledMemoryTest {
       LessonRunner runner = new LessonRunner(peers, pool, hosts);
 
       Finding first = play(runner).failure().orElseThrow();
-      assertThat(first.cause()).isEqualTo(Cause.MEMORY_FILLED.id());
+      assertThat(first.cause()).isEqualTo(Cause.MEMORY_FILLED);
       assertThat(first.where()).isNull();
 
       assertThat(play(runner).failure().orElseThrow().where()).endsWith(PeerSource.here(FILLS));

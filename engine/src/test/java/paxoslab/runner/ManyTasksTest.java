@@ -27,7 +27,7 @@ class ManyTasksTest {
       LessonResult result = runner.run(OneStart.LESSON, new RunOptions(3, null, false));
 
       assertThat(result.runs()).hasSize(1);
-      assertThat(result.firstFailure().flatMap(SeedRun::failure).orElseThrow().rule())
+      assertThat(result.firstFailure().flatMap(SeedRun::failure).orElseThrow().ruleId())
           .isEqualTo(HostRules.TASK_LEAK.id());
       assertThat(new FailureShortener().shorten(runner, result).shortest()).isNull();
     }
@@ -59,7 +59,7 @@ class ManyTasksTest {
             }
             """);
 
-    assertThat(full.rule()).isEqualTo(HostRules.TASK_LEAK.id());
+    assertThat(full.ruleId()).isEqualTo(HostRules.TASK_LEAK.id());
     assertThat(full.peer()).isZero();
     assertThat(full.where()).endsWith("PaxosPeer.java:4");
     assertThat(full.evidence()).as("a request and its arrival").hasSize(2);
@@ -81,7 +81,7 @@ class ManyTasksTest {
             }
             """);
 
-    assertThat(full.rule()).isEqualTo(HostRules.TASK_LEAK.id());
+    assertThat(full.ruleId()).isEqualTo(HostRules.TASK_LEAK.id());
     assertThat(full.peer()).isZero();
     assertThat(full.where()).endsWith("PaxosPeer.java:4");
   }

@@ -179,7 +179,7 @@ class ParallelJobsTest {
 
   @Test
   void fullMemoryFailsOnlyItsOwnTest() {
-    assertThat(failure(between("J03")).cause()).isEqualTo(Cause.MEMORY_FILLED.id());
+    assertThat(failure(between("J03")).cause()).isEqualTo(Cause.MEMORY_FILLED);
     assertThat(RAN_IN_A_JOB).doesNotContain("J07");
   }
 
@@ -196,6 +196,6 @@ class ParallelJobsTest {
 
   @Test
   void nondeterminismIsDetectedWithParallelJobs() {
-    assertThat(failure(between("J06")).rule()).isEqualTo(HostRules.DETERMINISTIC.id());
+    assertThat(failure(between("J06")).ruleId()).isEqualTo(HostRules.DETERMINISTIC.id());
   }
 }

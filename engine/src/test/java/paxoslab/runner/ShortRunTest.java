@@ -86,8 +86,8 @@ class ShortRunTest {
     SeedRun failing = failing(lesson("noise"));
     ShrinkResult shrunk = runner.shrink(lesson("noise"), failing);
     assertThat(failing.events()).isGreaterThan(200);
-    assertThat(shrunk.trace().findings().get(0).rule())
-        .isEqualTo(failing.failure().orElseThrow().rule())
+    assertThat(shrunk.trace().findings().get(0).ruleId())
+        .isEqualTo(failing.failure().orElseThrow().ruleId())
         .isEqualTo("promise-kept");
     // At most three of five acceptors promise one proposer, and one of them the other.
     assertThat(shrunk.steps()).isLessThanOrEqualTo(2 + 6 + 4);
@@ -116,7 +116,7 @@ class ShortRunTest {
     SeedRun failing =
         good.run(lesson("budget"), RunOptions.defaults()).firstFailure().orElseThrow();
     ShrinkResult shrunk = good.shrink(lesson("budget"), failing);
-    assertThat(shrunk.trace().findings().get(0).rule()).isEqualTo("rpc-budget");
+    assertThat(shrunk.trace().findings().get(0).ruleId()).isEqualTo("rpc-budget");
     assertThat(shrunk.trace().choices())
         .hasSizeLessThan(failing.trace().choices().size())
         .extracting(Choice::key)

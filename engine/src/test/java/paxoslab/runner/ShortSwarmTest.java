@@ -49,8 +49,8 @@ class ShortSwarmTest {
           .anyMatch(choice -> choice.key().startsWith(Choices.SKIP + '/'));
       SeedRun replayed = runner.replay(swarm, shortened);
       assertThat(TraceDiff.first(shortened, replayed.trace())).isEmpty();
-      assertThat(replayed.failure().orElseThrow().rule())
-          .isEqualTo(failing.failure().orElseThrow().rule());
+      assertThat(replayed.failure().orElseThrow().ruleId())
+          .isEqualTo(failing.failure().orElseThrow().ruleId());
     }
   }
 }

@@ -172,7 +172,7 @@ class ShortcutRunnerTest {
 
   @Test
   void slowedLoopStillExceedsABudgetOfCalls() {
-    assertThat(runner(REPEATS).run(lesson(2), 1).failure().map(Finding::rule))
+    assertThat(runner(REPEATS).run(lesson(2), 1).failure().map(Finding::ruleId))
         .contains(Rules.RPC_BUDGET.id());
   }
 
@@ -181,7 +181,7 @@ class ShortcutRunnerTest {
   void endlessLoopStillReachesTheLimitOnEventsAndIsNamed() {
     Finding failure = runner(CHAINS).run(lesson(5), 1).failure().orElseThrow();
 
-    assertThat(failure.rule()).isEqualTo(HostRules.RUN_LIMITS.id());
+    assertThat(failure.ruleId()).isEqualTo(HostRules.RUN_LIMITS.id());
     assertThat(failure.text()).contains("SeqArgs", "p1");
   }
 
@@ -201,7 +201,7 @@ class ShortcutRunnerTest {
   void costlyFailureSkipsNoSeedThatCouldShowASafetyViolation() {
     LessonResult result = runner(SPINS).run(lesson(0), RunOptions.defaults());
 
-    assertThat(failure(result).rule()).isEqualTo(HostRules.BUSY_LOOP.id());
+    assertThat(failure(result).ruleId()).isEqualTo(HostRules.BUSY_LOOP.id());
     assertThat(result.runs()).hasSize(lesson(0).seeds());
   }
 

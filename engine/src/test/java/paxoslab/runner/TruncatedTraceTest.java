@@ -27,7 +27,7 @@ class TruncatedTraceTest {
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(PeerSource.peer(code), pool).run(OneStart.LESSON, 1);
       Finding failure = run.failure().orElseThrow();
-      assertThat(failure.rule()).isEqualTo("run-limits");
+      assertThat(failure.ruleId()).isEqualTo("run-limits");
       assertThat(run.printed()).isGreaterThan(4_000);
       assertThat(run.trace().events()).hasSizeBetween(100, 300);
       TraceEvent last = run.trace().events().get(run.trace().events().size() - 1);
@@ -43,8 +43,8 @@ class TruncatedTraceTest {
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(PeerSource.peer(code), pool).run(OneStart.LESSON, 1);
       Finding failure = run.failure().orElseThrow();
-      assertThat(failure.rule()).isEqualTo("run-limits");
-      assertThat(failure.cause()).isEqualTo(Cause.MEMORY_FILLED.id());
+      assertThat(failure.ruleId()).isEqualTo("run-limits");
+      assertThat(failure.cause()).isEqualTo(Cause.MEMORY_FILLED);
     }
   }
 

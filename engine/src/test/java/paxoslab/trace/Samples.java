@@ -23,8 +23,10 @@ import paxoslab.api.PutReply;
 import paxoslab.api.Request;
 import paxoslab.api.SeqArgs;
 import paxoslab.api.SeqReply;
+import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Facts.Budget;
 import paxoslab.wire.Value;
 
@@ -62,9 +64,17 @@ final class Samples {
 
   static List<Finding> findings() {
     return List.of(
-        new Finding("r", Severity.HARD, 3, 1, "text", List.of(1, 3), "PaxosPeer.java:8"),
-        new Finding("s", Severity.BOUND, -1, -1, "text", List.of(), null).because("duel"),
-        new Finding("u", Severity.HARD, 3, 1, "text", List.of(0, 1, 3), null)
+        new Finding(
+            ViolatedRule.withId("r"),
+            Severity.HARD,
+            3,
+            1,
+            "text",
+            List.of(1, 3),
+            "PaxosPeer.java:8"),
+        new Finding(ViolatedRule.withId("s"), Severity.BOUND, -1, -1, "text", List.of(), null)
+            .because(Cause.DUEL),
+        new Finding(ViolatedRule.withId("u"), Severity.HARD, 3, 1, "text", List.of(0, 1, 3), null)
             .saying(
                 "text",
                 List.of(
@@ -106,7 +116,7 @@ final class Samples {
             .withSource("return n;")
             .withNote("Peer.java:7", "stored \"n\"")
             .proved(),
-        new Finding("t", Severity.ADVICE, 0, 0, "text", List.of(0), null)
+        new Finding(ViolatedRule.withId("t"), Severity.ADVICE, 0, 0, "text", List.of(0), null)
             .by(RuleEntry.ofLab(Severity.ADVICE, "t", "It is so.", "a paper", "Why?")));
   }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.api.AcceptArgs;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.wire.Value;
 
 @Tag("slow")
@@ -58,8 +59,16 @@ class SizeLimitTest {
         Samples.everything().choices(),
         IntStream.range(0, EVENTS).mapToObj(event).toList(),
         List.of(
-            new Finding("early", Severity.ADVICE, 0, 0, "text", List.of(0), null),
-            new Finding("late", Severity.HARD, last, 0, "text", List.of(0, last), Samples.AT)));
+            new Finding(
+                ViolatedRule.withId("early"), Severity.ADVICE, 0, 0, "text", List.of(0), null),
+            new Finding(
+                ViolatedRule.withId("late"),
+                Severity.HARD,
+                last,
+                0,
+                "text",
+                List.of(0, last),
+                Samples.AT)));
   }
 
   private TraceReader.Result stored(String name, Trace run, long limit) throws IOException {
@@ -127,7 +136,14 @@ class SizeLimitTest {
     assertThat(stored.findings())
         .containsExactly(
             run.findings().get(0),
-            new Finding("late", Severity.HARD, TraceEvent.NONE, 0, "text", List.of(), Samples.AT));
+            new Finding(
+                ViolatedRule.withId("late"),
+                Severity.HARD,
+                TraceEvent.NONE,
+                0,
+                "text",
+                List.of(),
+                Samples.AT));
   }
 
   @Test

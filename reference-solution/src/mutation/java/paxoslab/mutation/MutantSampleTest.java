@@ -78,10 +78,9 @@ class MutantSampleTest {
       throws IOException {
     Iterator<LineMutant> mutants =
         solution.mutants(SEED).stream()
-            .filter(
-                mutant ->
-                    ONLY_LABEL.isEmpty()
-                        || labels.labelOf(solution, mutant).toString().equals(ONLY_LABEL))
+            .filter(mutant ->
+                ONLY_LABEL.isEmpty()
+                    || labels.labelOf(solution, mutant).toString().equals(ONLY_LABEL))
             .iterator();
     if (!mutants.hasNext()) {
       return;
@@ -139,7 +138,7 @@ class MutantSampleTest {
     return "%s: %s, %s %s%s"
         .formatted(
             outcome.run(),
-            failure.rule(),
+            failure.ruleId(),
             entry.claimsCause() ? "cause" : "detected at",
             failure.line() == null ? "no line" : failure.line(),
             entry.label() == Label.HARMLESS ? "; BUT LABELLED HARMLESS" : "");

@@ -84,7 +84,7 @@ final class MutantTrial {
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(original, pool).run(turn.lesson(), turn.seed());
       assertThat(run.failure()).as("%s in %s", correct.name(), name(turn)).isEmpty();
-      return run.advice().stream().map(Finding::rule).toList();
+      return run.advice().stream().map(Finding::ruleId).toList();
     }
   }
 

@@ -81,7 +81,7 @@ class MutationScoreTest {
     try {
       Optional<Finding> finding = firstFinding(mutants.solution(mutant, mutantClasses));
       return finding.isPresent()
-          ? finding.map(Finding::rule)
+          ? finding.map(Finding::ruleId)
           : unitTests.findFailingTest(mutantClasses);
     } catch (SolutionException e) {
       return Optional.of("the scan");

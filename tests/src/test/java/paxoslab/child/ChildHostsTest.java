@@ -83,8 +83,8 @@ class ChildHostsTest {
     try (ChildHosts hosts = new ChildHosts(solution, Jail.NONE, ChildLimits.DEFAULT)) {
       LessonRunner runner = new LessonRunner(solution, pool, hosts);
       for (long seed : List.of(1L, 2L, 3L)) {
-        assertThat(runner.run(LESSON, seed).failure().orElseThrow().rule())
-            .isEqualTo(ChildHosts.RULE);
+        assertThat(runner.run(LESSON, seed).failure().orElseThrow().ruleId())
+            .isEqualTo(ChildHosts.RULE.id());
         assertThat(hosts.startedChildren()).isEqualTo((int) seed);
       }
     }

@@ -284,13 +284,13 @@ class HostilePeersTest {
       LessonRunner runner = new LessonRunner(solution, pool, hosts);
       LessonResult attacked = runner.run(ATTACKED, RunOptions.defaults());
       Finding failure = attacked.firstFailure().orElseThrow().failure().orElseThrow();
-      assertThat(failure.rule()).as(failure.toString()).isEqualTo(attack.rule);
+      assertThat(failure.ruleId()).as(failure.toString()).isEqualTo(attack.rule);
       assertThat(failure.text()).contains(attack.says).doesNotContain("\n");
       assertThat(attacked.earned()).isZero();
 
       LessonResult next = runner.run(NEXT, RunOptions.defaults());
       Finding usual = next.firstFailure().orElseThrow().failure().orElseThrow();
-      assertThat(usual.rule()).as(usual.toString()).isEqualTo("decides-after-heal");
+      assertThat(usual.ruleId()).as(usual.toString()).isEqualTo("decides-after-heal");
     }
     assertThat(ProcessHandle.current().descendants().filter(ProcessHandle::isAlive).toList())
         .as("processes that are left")

@@ -68,7 +68,7 @@ class SameLimitsTest {
   void recursionInsideTheJdkIsReportedAtTheStudentsLine(String statement) {
     assertThat(failures(statement))
         .allSatisfy(failure -> {
-          assertThat(failure.map(Finding::rule)).contains("deep-recursion");
+          assertThat(failure.map(Finding::ruleId)).contains("deep-recursion");
           assertThat(failure.orElseThrow().where()).endsWith(PeerSource.here(PEER));
         });
   }
@@ -80,6 +80,6 @@ class SameLimitsTest {
     assertThat(failures(spawns.formatted(NodeLimits.MAX_EFFECTS_PER_TURN)))
         .containsOnly(Optional.empty());
     assertThat(failures(spawns.formatted(NodeLimits.MAX_EFFECTS_PER_TURN + 1)))
-        .allSatisfy(failure -> assertThat(failure.map(Finding::rule)).contains("busy-loop"));
+        .allSatisfy(failure -> assertThat(failure.map(Finding::ruleId)).contains("busy-loop"));
   }
 }

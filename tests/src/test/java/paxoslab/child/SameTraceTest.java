@@ -63,7 +63,7 @@ class SameTraceTest {
     try (ChildHosts elsewhere = new ChildHosts(endless, Jail.NONE, ChildLimits.DEFAULT)) {
       SeedRun here = new LessonRunner(endless, pool).run(lesson("A01"), 7);
       SeedRun there = new LessonRunner(endless, pool, elsewhere).run(lesson("A01"), 7);
-      assertThat(here.failure().orElseThrow().rule()).isEqualTo("run-limits");
+      assertThat(here.failure().orElseThrow().ruleId()).isEqualTo("run-limits");
       assertThat(there.trace()).isEqualTo(here.trace());
     }
   }
@@ -82,7 +82,7 @@ class SameTraceTest {
     try (ChildHosts elsewhere = new ChildHosts(many, Jail.NONE, ChildLimits.DEFAULT)) {
       SeedRun here = new LessonRunner(many, pool).run(lesson("A01"), 7);
       SeedRun there = new LessonRunner(many, pool, elsewhere).run(lesson("A01"), 7);
-      assertThat(here.failure().orElseThrow().rule()).isEqualTo("task-leak");
+      assertThat(here.failure().orElseThrow().ruleId()).isEqualTo("task-leak");
       assertThat(there.trace()).isEqualTo(here.trace());
     }
   }

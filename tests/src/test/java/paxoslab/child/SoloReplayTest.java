@@ -103,7 +103,7 @@ class SoloReplayTest {
       GradedHosts hosts = new GradedHosts(peers, PEER_1, elsewhere);
       LessonResult result = play(gossip, hosts, "B05");
       Finding failure = result.firstFailure().orElseThrow().failure().orElseThrow();
-      assertThat(failure.rule()).isEqualTo("solo-replay");
+      assertThat(failure.ruleId()).isEqualTo("solo-replay");
       assertThat(failure.peer()).isEqualTo(1);
       assertThat(failure.at()).isNotNegative();
       assertThat(failure.where()).contains("PaxosPeer.java");

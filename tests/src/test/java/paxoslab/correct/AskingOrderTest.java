@@ -82,6 +82,6 @@ class AskingOrderTest {
     LessonMethod lesson =
         GradedSuite.lessons().stream().filter(l -> l.id().equals(test)).findFirst().orElseThrow();
     List<SeedRun> runs = new LessonRunner(solution, pool).run(lesson, RunOptions.defaults()).runs();
-    return runs.stream().flatMap(run -> run.failure().stream()).findFirst().map(Finding::rule);
+    return runs.stream().flatMap(run -> run.failure().stream()).findFirst().map(Finding::ruleId);
   }
 }

@@ -81,7 +81,7 @@ class BugsInOtherStylesTest {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(buggy, pool);
       for (int seed = 1; seed <= SEEDS; seed++) {
-        assertThat(runner.run(test, seed).failure().map(Finding::rule))
+        assertThat(runner.run(test, seed).failure().map(Finding::ruleId))
             .as("seed %d", seed)
             .contains(rule);
       }

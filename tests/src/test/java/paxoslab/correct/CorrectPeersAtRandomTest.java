@@ -86,7 +86,7 @@ class CorrectPeersAtRandomTest {
     Solution solution = SolutionCompiler.compile("broken", broken);
     assertThat(LongStream.rangeClosed(1, 300).boxed())
         .flatMap(seed -> RandomRun.play(solution, pool, seed))
-        .extracting(Finding::rule)
+        .extracting(Finding::ruleId)
         .contains("promise-kept", "choose-earned");
   }
 }

@@ -105,11 +105,13 @@ class CorrectPeersTest {
     for (LessonMethod lesson : lessons(style)) {
       List<SeedRun> runs = runner.run(lesson, SEEDS).runs();
       if (mustFail.containsKey(lesson.id())) {
-        assertThat(runs.get(0).failure().map(Finding::rule)).contains(mustFail.get(lesson.id()));
+        assertThat(runs.get(0).failure().map(Finding::ruleId)).contains(mustFail.get(lesson.id()));
         continue;
       }
       for (SeedRun run : runs) {
-        assertThat(run.advice()).extracting(Finding::rule).doesNotContain("rounds-after-decision");
+        assertThat(run.advice())
+            .extracting(Finding::ruleId)
+            .doesNotContain("rounds-after-decision");
         Styles.violation(run)
             .ifPresent(finding ->
                 alarms.add(Styles.describeFailure(style, lesson.id(), run.seed(), finding)));

@@ -95,7 +95,7 @@ class CorrectStoresTest {
     for (LessonMethod lesson : lessons(style)) {
       List<SeedRun> runs = runner.run(lesson, SEEDS).runs();
       if (tooMuch.containsKey(lesson.id())) {
-        assertThat(runs.get(0).failure().map(Finding::rule)).contains(tooMuch.get(lesson.id()));
+        assertThat(runs.get(0).failure().map(Finding::ruleId)).contains(tooMuch.get(lesson.id()));
       } else {
         runs.forEach(run -> add(alarms, lesson, run));
       }
@@ -167,7 +167,7 @@ class CorrectStoresTest {
         .ifPresent(finding ->
             alarms.add(
                 "%s seed %d: %s: %s"
-                    .formatted(lesson.id(), run.seed(), finding.rule(), finding.text())));
+                    .formatted(lesson.id(), run.seed(), finding.ruleId(), finding.text())));
   }
 
   private static Solution solution(String style) throws IOException {

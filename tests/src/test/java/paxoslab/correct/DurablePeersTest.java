@@ -84,7 +84,7 @@ class DurablePeersTest {
       // The seeds that are known to find the bug come first, to save time.
       LongStream seeds = LongStream.concat(LongStream.of(14, 96), LongStream.rangeClosed(1, 400));
       assertThat(seeds.mapToObj(search::run))
-          .anyMatch(r -> r.failure().filter(f -> f.rule().equals("promise-honest")).isPresent());
+          .anyMatch(r -> r.failure().filter(f -> f.ruleId().equals("promise-honest")).isPresent());
     }
   }
 
@@ -95,7 +95,7 @@ class DurablePeersTest {
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run = new LessonRunner(solution, pool).run(RestartSuite.lessons().get(0), 1);
       Finding failure = run.failure().orElseThrow();
-      assertThat(failure.rule()).isEqualTo("promise-honest");
+      assertThat(failure.ruleId()).isEqualTo("promise-honest");
       assertThat(failure.text())
           .containsPattern("p1 crashed at event \\d+\\. It had not written to its disk between");
       assertThat(failure.where()).startsWith("PaxosPeer.java:");

@@ -181,7 +181,7 @@ class HabitsAndVerdictsTest {
   }
 
   private static String describe(LessonResult failed) {
-    String rule = failed.firstFailure().orElseThrow().failure().orElseThrow().rule();
+    String rule = failed.firstFailure().orElseThrow().failure().orElseThrow().ruleId();
     return "%s earns %d, because of %s".formatted(failed.lesson().id(), failed.earned(), rule);
   }
 

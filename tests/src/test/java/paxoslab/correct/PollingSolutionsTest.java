@@ -79,6 +79,6 @@ class PollingSolutionsTest {
 
     SeedRun run = runner.run(lab.lesson(bug.lesson(), ROOT).orElseThrow(), 1);
 
-    assertThat(run.failure().map(Finding::rule)).contains(bug.rule());
+    assertThat(run.failure().map(Finding::ruleId)).contains(bug.rule());
   }
 }

@@ -14,6 +14,7 @@ import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.host.local.LocalHost;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.sim.Channel;
 import paxoslab.sim.Choices;
 import paxoslab.sim.Latency;
@@ -130,7 +131,10 @@ final class RandomRun implements AutoCloseable {
     world.askEverything();
     checks.end();
     if (world.fault() != null) {
-      add(world.fault().fault().rule(), world.fault().peer(), world.fault().fault().toString());
+      add(
+          world.fault().fault().rule().id(),
+          world.fault().peer(),
+          world.fault().fault().toString());
     }
   }
 
@@ -237,7 +241,8 @@ final class RandomRun implements AutoCloseable {
   }
 
   private void add(String rule, int peer, String text) {
-    findings.add(new Finding(rule, Severity.HARD, last, peer, text, List.of(), null));
+    findings.add(
+        new Finding(ViolatedRule.withId(rule), Severity.HARD, last, peer, text, List.of(), null));
   }
 
   private boolean chance(double probability) {

@@ -19,6 +19,7 @@ import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
 import paxoslab.host.CarrierPool;
 import paxoslab.rules.Cause;
+import paxoslab.rules.ViolationCause;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.runner.RunOptions;
@@ -254,7 +255,7 @@ class ReasonsTest {
   void reportIdentifiesTheCauseOfTheBug(String line, String instead, String lesson, Cause cause) {
     Map<String, String> code = Styles.sources("waitall", line, instead);
 
-    assertThat(failure(code, lesson).cause()).isEqualTo(cause.id());
+    assertThat(failure(code, lesson).cause()).isEqualTo(cause);
   }
 
   @Tag("ci")
@@ -291,7 +292,8 @@ class ReasonsTest {
 
     SeedRun failing = runner.run(lesson, RunOptions.defaults()).firstFailure().orElseThrow();
 
-    assertThat(failing.failure().orElseThrow().cause()).isEqualTo("refuses-fresh-ballot");
+    assertThat(failing.failure().orElseThrow().cause())
+        .isEqualTo(ViolationCause.withId("refuses-fresh-ballot"));
     assertThat(failing.events()).isLessThan(6_000);
   }
 

@@ -47,7 +47,7 @@ class SecondWaitTest {
 
       assertThat(run.failure()).isEmpty();
       assertThat(run.events()).isGreaterThan(200_000);
-      assertThat(run.advice()).extracting(Finding::rule).contains(Rules.DECIDES_AFTER_HEAL.id());
+      assertThat(run.advice()).extracting(Finding::ruleId).contains(Rules.DECIDES_AFTER_HEAL.id());
     }
   }
 }

@@ -89,7 +89,7 @@ final class Styles {
   /** Describes a false alarm against a correct peer, and how to reproduce it. */
   static String describeFailure(String style, String scenario, long seed, Finding finding) {
     return "%s, %s, seed %d: %s at event %d: %s"
-        .formatted(style, scenario, seed, finding.rule(), finding.at(), finding.text());
+        .formatted(style, scenario, seed, finding.ruleId(), finding.at(), finding.text());
   }
 
   /** A run's failure, or else a violation that its test only notes, which may make it unsafe. */

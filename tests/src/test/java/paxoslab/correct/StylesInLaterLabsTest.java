@@ -216,7 +216,7 @@ class StylesInLaterLabsTest {
             .orElseThrow();
 
     assertThat(new LessonRunner(setup.solution, pool).run(test, 1).failure())
-        .map(Finding::rule)
+        .map(Finding::ruleId)
         .contains(known.rule);
   }
 

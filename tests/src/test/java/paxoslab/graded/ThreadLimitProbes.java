@@ -123,7 +123,7 @@ final class ThreadLimitProbes {
         probe == Probe.MEMORY
             ? run.failure().map(Finding::line).orElseThrow()
             : TraceHash.of(run.trace());
-    return run.failure().map(Finding::rule).orElse(PASSES) + " " + detail;
+    return run.failure().map(Finding::ruleId).orElse(PASSES) + " " + detail;
   }
 
   private static Solution solution(Probe probe, Path root) {

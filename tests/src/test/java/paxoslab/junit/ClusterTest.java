@@ -185,10 +185,10 @@ class ClusterTest {
     assertThat(result.runs()).as("the second seed would take as long to fail").hasSize(1);
     assertThat(result.earned()).isZero();
     Finding failure = result.firstFailure().orElseThrow().failure().orElseThrow();
-    assertThat(failure.rule()).isEqualTo("decides-after-heal");
+    assertThat(failure.ruleId()).isEqualTo("decides-after-heal");
     assertThat(failure.text())
         .startsWith("p0 has not proposed in instance 0 for a second or more. It last sent prepare");
-    assertThat(failure.cause()).isEqualTo(Cause.GAVE_UP.id());
+    assertThat(failure.cause()).isEqualTo(Cause.GAVE_UP);
   }
 
   @Test
@@ -196,7 +196,7 @@ class ClusterTest {
     Finding failure =
         failure(
             "all", GoodPeer.but("round = 1; !over(seq);", "round = 1; seq != 3 && !over(seq);"));
-    assertThat(failure.rule()).isEqualTo("decides-after-heal");
+    assertThat(failure.ruleId()).isEqualTo("decides-after-heal");
     assertThat(failure.text())
         .isEqualTo(
             "p0 was asked to start instance 3 at 0 s but has sent no prepare for it. No peer has reported instance 3 as CHOSEN after 5 s of virtual time.");
@@ -206,8 +206,8 @@ class ClusterTest {
   void refusalOfTheVeryBallotThatWasPromisedIsNamedAsTheLikelyCause() {
     Finding failure =
         failure("all", GoodPeer.but("if (args.n() < slot.np)", "if (args.n() <= slot.np)"));
-    assertThat(failure.rule()).isEqualTo("decides-after-heal");
-    assertThat(failure.cause()).isEqualTo(Rules.REFUSES_FRESH_BALLOT.id());
+    assertThat(failure.ruleId()).isEqualTo("decides-after-heal");
+    assertThat(failure.causingRule()).contains(Rules.REFUSES_FRESH_BALLOT);
     assertThat(failure.text()).contains(" rejects accept ");
     assertThat(failure.where()).startsWith("PaxosPeer.java:");
     assertThat(failure.evidence()).isNotEmpty();
@@ -221,14 +221,14 @@ class ClusterTest {
             .replace("if (args.n() < slot.np)", "if (args.n() <= slot.np)");
     Finding failure =
         failure("rivals", SolutionCompiler.compile("hasty", Map.of("PaxosPeer.java", hasty)));
-    assertThat(failure.cause()).isEqualTo(Rules.REFUSES_FRESH_BALLOT.id());
+    assertThat(failure.causingRule()).contains(Rules.REFUSES_FRESH_BALLOT);
   }
 
   @Test
   void callsAboveTheBudgetAreCounted() {
     Finding failure =
         failure("budget", GoodPeer.but("spread(seq, v);", "spread(seq, v); spread(seq, v);"));
-    assertThat(failure.rule()).isEqualTo("rpc-budget");
+    assertThat(failure.ruleId()).isEqualTo("rpc-budget");
     assertThat(failure.facts().budget().total()).isEqualTo(8);
     assertThat(failure.facts().budget().limit()).isEqualTo(6);
     assertThat(failure.severity()).isEqualTo(Severity.BOUND);
@@ -237,7 +237,7 @@ class ClusterTest {
   @Test
   void minThatDoesNotRiseIsNoticed() {
     Finding failure = failure("forget", GoodPeer.but("env.spawn(this::tellDone)", "max = max"));
-    assertThat(failure.rule()).isEqualTo("min-progress");
+    assertThat(failure.ruleId()).isEqualTo("min-progress");
     assertThat(failure.text())
         .matches(
             "p1 never reported its done\\(1\\) .* min\\(\\) is 0, not 2, at every peer after 10 s .*");
@@ -254,7 +254,7 @@ class ClusterTest {
     List<Choice> withoutDone = List.of(new Choice("omit/done/0/0/0", 1));
     Trace shortened = new Trace(whole.trace().header(), withoutDone, List.of(), List.of());
 
-    assertThat(whole.failure().orElseThrow().rule()).isEqualTo(Rules.VALUES_RELEASED.id());
+    assertThat(whole.failure().orElseThrow().ruleId()).isEqualTo(Rules.VALUES_RELEASED.id());
     assertThat(runner.replay(lesson("disk"), shortened).failure()).isEmpty();
   }
 
@@ -262,7 +262,7 @@ class ClusterTest {
   void whoWasToldOfEveryDoneAndLeavesMinIsNamedWithItsLine() {
     Finding failure =
         failure("forget", GoodPeer.but("done[peer] = Math", "if (peer == me) done[peer] = Math"));
-    assertThat(failure.cause()).isEqualTo(Cause.DONE_UNUSED.id());
+    assertThat(failure.cause()).isEqualTo(Cause.DONE_UNUSED);
     assertThat(failure.evidence()).hasSize(2);
     int line = Integer.parseInt(String.valueOf(failure.where()).replace("PaxosPeer.java:", ""));
     assertThat(GoodPeer.source().lines().toList().get(line - 1)).contains("learnDone(args");
@@ -278,7 +278,7 @@ class ClusterTest {
                 "void spread(int seq, Object v) {",
                 "void spread(int seq, Object v) {"
                     + " if (min() > 0) env.call(peers.get(0), new ChooseArgs(0, null));"));
-    assertThat(failure.cause()).isEqualTo(Cause.FORGOTTEN_VALUE.id());
+    assertThat(failure.cause()).isEqualTo(Cause.FORGOTTEN_VALUE);
     assertThat(failure.text()).endsWith("has forgotten that instance: min() is 2");
     assertThat(Cause.FORGOTTEN_VALUE.question())
         .as("nobody started the instance after it was forgotten")
@@ -293,7 +293,7 @@ class ClusterTest {
             GoodPeer.but(
                 "slot(args.seq()).chosen = args.v();",
                 "slot(args.seq()).chosen = args.v(); archive.add(args.v());"));
-    assertThat(failure.rule()).isEqualTo("values-released");
+    assertThat(failure.ruleId()).isEqualTo("values-released");
     assertThat(failure.text()).contains("instance 0", "PaxosPeer.archive → ArrayList[0]");
     failure = failure("forget", GoodPeer.but("slots.headMap(min()).clear();", "min();"));
     assertThat(failure.text()).contains("PaxosPeer.slots → TreeMap.get(0) → PaxosPeer.Slot.");
@@ -314,7 +314,7 @@ class ClusterTest {
     SeedRun run = play("forget", keeps).firstFailure().orElseThrow();
     Finding failure = run.failure().orElseThrow();
 
-    assertThat(failure.rule()).isEqualTo("values-released");
+    assertThat(failure.ruleId()).isEqualTo("values-released");
     assertThat(failure.text()).contains("PaxosPeer.slots");
     assertThat(failure.where()).startsWith("PaxosPeer.java:");
     assertThat(new RunIndex(run.trace().events()).event(failure.at()).orElseThrow())
@@ -329,7 +329,7 @@ class ClusterTest {
         "if (args.seq() < min()) { archive.add(args.v()); return new ChooseReply(false); }";
     Finding failure = failure("late", GoodPeer.but(refusal, keeper));
     assertThat(failure.text()).contains("choose", "PaxosPeer.archive → ArrayList[0]");
-    assertThat(failure.cause()).isEqualTo(Cause.STORED_LATE.id());
+    assertThat(failure.cause()).isEqualTo(Cause.STORED_LATE);
     assertThat(failure.where()).startsWith("PaxosPeer.java:");
   }
 
@@ -342,7 +342,7 @@ class ClusterTest {
                 "slot(args.seq()).chosen = args.v();",
                 "slot(args.seq()).chosen = args.v(); Object v = args.v(); env.spawn(() -> {"
                     + " env.sleep(Duration.ofHours(1)); v.hashCode(); });"));
-    assertThat(failure.rule()).isEqualTo("values-released");
+    assertThat(failure.ruleId()).isEqualTo("values-released");
     assertThat(failure.text()).contains("still waits");
     assertThat(failure.where()).startsWith("PaxosPeer.java:");
   }
@@ -356,14 +356,14 @@ class ClusterTest {
                 "slot(args.seq()).chosen = args.v();",
                 "slot(args.seq()).chosen = args.v(); archive.add(args.v());"
                     + " env.spawn(new CompletableFuture<Integer>()::join);"));
-    assertThat(failure.rule()).isEqualTo("values-released");
+    assertThat(failure.ruleId()).isEqualTo("values-released");
     assertThat(failure.text()).contains("PaxosPeer.archive → ArrayList[0]").doesNotContain("null");
   }
 
   @Test
   void bareAssertionIsTheLessonsOwnRule() {
     Finding failure = failure("assertion", good);
-    assertThat(failure.rule()).isEqualTo("lesson");
+    assertThat(failure.ruleId()).isEqualTo("lesson");
     assertThat(failure.text()).contains("[peers]").contains("1").contains("2");
   }
 
@@ -375,7 +375,7 @@ class ClusterTest {
             .orElseThrow();
     Finding failure = run.failure().orElseThrow();
     assertThat(failure.severity()).isEqualTo(Severity.HARD);
-    assertThat(failure.rule()).isEqualTo("value-proposed");
+    assertThat(failure.ruleId()).isEqualTo("value-proposed");
     assertThat(failure.evidence()).isNotEmpty();
     // The turn in which it broke is told to its end, and nothing after it.
     List<TraceEvent> events = run.trace().events();

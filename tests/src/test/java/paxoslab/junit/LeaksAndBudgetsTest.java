@@ -159,7 +159,7 @@ class LeaksAndBudgetsTest {
   }
 
   private static boolean isMemoryWarning(Finding finding) {
-    return finding.rule().equals(Rules.MEMORY_BOUNDED.id());
+    return finding.violates(Rules.MEMORY_BOUNDED);
   }
 
   @Test
@@ -236,7 +236,7 @@ class LeaksAndBudgetsTest {
     Solution solution = solution();
     Finding leak = failure(run(solution, "O03"));
 
-    assertThat(leak.cause()).isEqualTo(Cause.DONE_UNCALLED.id());
+    assertThat(leak.cause()).isEqualTo(Cause.DONE_UNCALLED);
     assertThat(leak.toString()).doesNotContain("PaxosPeer");
     assertThat(BugKey.compute(leak)).isEqualTo(BugKey.compute(failure(run(solution, "O01"))));
   }
@@ -251,7 +251,7 @@ class LeaksAndBudgetsTest {
         SolutionCompiler.compile(new Sources("other", "paxoslab.reference", sources, List.of()));
     Finding leak = failure(run(store.onPeersOf(peers), "O03"));
 
-    assertThat(leak.rule()).isEqualTo("values-released");
+    assertThat(leak.ruleId()).isEqualTo("values-released");
     assertThat(leak.toString()).doesNotContain("PaxosPeer", "memories");
   }
 

@@ -57,7 +57,7 @@ class StoreGuardTest {
   void serverMayNotCallItsPeersHandlers() {
     change("KvServer.java", START, "paxos.prepare(new paxoslab.api.PrepareArgs(seq, 1));");
 
-    assertThat(failure().rule()).isEqualTo("refused");
+    assertThat(failure().ruleId()).isEqualTo("refused");
     assertThat(failure().text()).contains("a server calls its peer's prepare").contains("start");
     assertThat(failure().where()).startsWith("KvServer.java:");
   }
@@ -69,14 +69,14 @@ class StoreGuardTest {
         "public void start(int seq, Object value) {",
         "public void start(int seq, Object value) { env.sleep(java.time.Duration.ofMillis(1));");
 
-    assertThat(failure().rule()).isEqualTo("start-returns");
+    assertThat(failure().ruleId()).isEqualTo("start-returns");
   }
 
   @Test
   void endlessCallsOfStartAreReportedAsABusyLoop() {
     change("KvServer.java", START, "while (seq >= 0) " + START);
 
-    assertThat(failure().rule()).isEqualTo("busy-loop");
+    assertThat(failure().ruleId()).isEqualTo("busy-loop");
     assertThat(failure().text())
         .matches("the server called start\\(0, .*\\) [\\d,]+ times while no time passed");
     assertThat(failure().where()).startsWith("KvServer.java:");
@@ -96,7 +96,7 @@ class StoreGuardTest {
   void proposingAnUnsendableValueFails() {
     change("KvServer.java", START, "paxos.start(seq, new Object());");
 
-    assertThat(failure().rule()).isEqualTo("unsendable-value");
+    assertThat(failure().ruleId()).isEqualTo("unsendable-value");
     assertThat(failure().where()).startsWith("KvServer.java:");
   }
 
@@ -107,7 +107,7 @@ class StoreGuardTest {
         "return new PutReply(done ? KvResult.DONE : KvResult.RETRY);",
         "return new PutReply(null);");
 
-    assertThat(failure().rule()).isEqualTo("unsendable-value");
+    assertThat(failure().ruleId()).isEqualTo("unsendable-value");
     assertThat(failure().text()).contains("DONE or RETRY");
   }
 
@@ -118,7 +118,7 @@ class StoreGuardTest {
         "number += 7;",
         "number += 7; env.call(server(), new paxoslab.api.PrepareArgs(0, 1));");
 
-    assertThat(failure().rule()).isEqualTo("refused");
+    assertThat(failure().ruleId()).isEqualTo("refused");
     assertThat(failure().text()).contains("a client sends PrepareArgs");
   }
 
@@ -126,7 +126,7 @@ class StoreGuardTest {
   void exceptionOfAClientNamesItsLine() {
     change("KvStoreClient.java", "number += 7;", "number += 7 / (number * 0);");
 
-    assertThat(failure().rule()).isEqualTo("exception-escaped");
+    assertThat(failure().ruleId()).isEqualTo("exception-escaped");
     assertThat(failure().where()).contains("KvStoreClient.java:");
   }
 
@@ -135,7 +135,7 @@ class StoreGuardTest {
     Finding failure =
         new LessonRunner(GoodPeer.solution(), pool).run(lesson(), 1).failure().orElseThrow();
 
-    assertThat(failure.rule()).isEqualTo("not-implemented");
+    assertThat(failure.ruleId()).isEqualTo("not-implemented");
     assertThat(failure.text()).contains("paxoslab.student.KvServer").contains("KvStoreClient");
   }
 
@@ -190,11 +190,11 @@ class StoreGuardTest {
   @Test
   void expectationTakesAQuestionOrARule() {
     Finding asked = run(WithAQuestion.class).failure().orElseThrow();
-    assertThat(asked.rule()).isEqualTo("lesson");
+    assertThat(asked.ruleId()).isEqualTo("lesson");
     assertThat(asked.text()).isEqualTo("the value was not kept");
     assertThat(asked.toString()).contains("Where does the server keep it?");
 
-    assertThat(run(WithARule.class).failure().orElseThrow().rule()).isEqualTo("agreement");
+    assertThat(run(WithARule.class).failure().orElseThrow().ruleId()).isEqualTo("agreement");
   }
 
   private SeedRun run(Class<?> lessons) {

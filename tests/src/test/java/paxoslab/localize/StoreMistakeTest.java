@@ -44,6 +44,6 @@ class StoreMistakeTest {
   void earlyReadOfACorrectStoreIsNotBlamedOnAWrite() {
     Finding finding = WrongConditionTest.failure("store-get-reads-when-asked", "L05");
 
-    assertThat(finding.cause()).as(finding.text()).isEqualTo(Cause.READ_TOO_SOON.id());
+    assertThat(finding.cause()).as(finding.text()).isEqualTo(Cause.READ_TOO_SOON);
   }
 }

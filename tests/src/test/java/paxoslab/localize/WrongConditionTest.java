@@ -71,7 +71,7 @@ class WrongConditionTest {
   /** After a restart, the peer numbers its timers and calls from the beginning. */
   @Test
   void peerThatHasCrashedCanBeReplayed() {
-    assertThat(failure("disk-ballot-used-and-promised-again", "P04").rule())
+    assertThat(failure("disk-ballot-used-and-promised-again", "P04").ruleId())
         .isEqualTo("one-value-per-ballot");
   }
 

@@ -84,7 +84,7 @@ class LeadingFactTest {
 
     Mistake problem = shortenedProblem("B", "M04");
 
-    assertThat(problem.finding().cause()).isEqualTo(Cause.APPLIED_AGAIN.id());
+    assertThat(problem.finding().cause()).isEqualTo(Cause.APPLIED_AGAIN);
     assertThat(rows(problem, "instance .*"))
         .anyMatch(row -> row.endsWith("again"))
         .anyMatch(row -> row.contains(problem.finding().facts().expected().get(0)));
@@ -98,7 +98,7 @@ class LeadingFactTest {
 
     Finding finding = shortenedProblem("B", "M04").finding();
 
-    assertThat(finding.cause()).isEqualTo(Cause.RENUMBERED.id());
+    assertThat(finding.cause()).isEqualTo(Cause.RENUMBERED);
     assertThat(code(finding)).contains("++opId");
   }
 
@@ -132,8 +132,7 @@ class LeadingFactTest {
         fault.apply(
             FaultTrial.student(Assignment.of("B", ROOT).sources("reference", ROOT).files())));
 
-    assertThat(shortenedProblem("B", "N04").finding().cause())
-        .isNotEqualTo(Cause.WRITE_MISAPPLIED.id());
+    assertThat(shortenedProblem("B", "N04").finding().cause()).isNotEqualTo(Cause.WRITE_MISAPPLIED);
   }
 
   @Test
@@ -142,7 +141,7 @@ class LeadingFactTest {
 
     Finding finding = problem("B", "K02").finding();
 
-    assertThat(finding.cause()).isEqualTo(Cause.SERVER_DONE_EARLY.id());
+    assertThat(finding.cause()).isEqualTo(Cause.SERVER_DONE_EARLY);
     assertThat(finding.text()).startsWith("s0 called done(1)");
     assertThat(code(finding)).isEqualTo("paxos.done(next + 1);");
   }
@@ -168,7 +167,7 @@ class LeadingFactTest {
 
     assertThat(grading.results())
         .map(result -> result.firstFailure().flatMap(SeedRun::failure).orElseThrow())
-        .allMatch(stall -> stall.rule().equals(StoreRules.KV_PROGRESS.id()))
+        .allMatch(stall -> stall.violates(StoreRules.KV_PROGRESS))
         .map(stall -> stall.cause() != null)
         .containsExactly(true, true, true, false);
     assertThat(grading.mistakes()).singleElement().matches(bug -> bug.finding().cause() != null);
@@ -190,7 +189,7 @@ class LeadingFactTest {
 
     Mistake problem = problem("B", "K01");
 
-    assertThat(problem.finding().cause()).isEqualTo(Cause.NUMBER_REUSED.id());
+    assertThat(problem.finding().cause()).isEqualTo(Cause.NUMBER_REUSED);
     assertThat(problem.finding().line()).startsWith("KvStoreClient.java");
     assertThat(rows(problem, "History.*")).hasSize(2);
   }
@@ -203,7 +202,7 @@ class LeadingFactTest {
 
     Finding finding = shortenedProblem("D", "P02").finding();
 
-    assertThat(finding.cause()).isEqualTo(Cause.STATE_LOST.id());
+    assertThat(finding.cause()).isEqualTo(Cause.STATE_LOST);
     assertThat(code(finding)).isEqualTo("in.np = args.n();");
     assertThat(finding.marks()).contains(finding.origin().event());
   }
@@ -215,7 +214,7 @@ class LeadingFactTest {
     Mistake problem = problem("D", "Q01");
 
     Finding finding = problem.finding();
-    assertThat(finding.cause()).isEqualTo(Cause.UNWRITTEN.id());
+    assertThat(finding.cause()).isEqualTo(Cause.UNWRITTEN);
     assertThat(finding.facts().recovery().reads()).contains("done0", "done1", "done2");
     assertThat(rows(problem, "read, but missing.*"))
         .singleElement()
@@ -256,7 +255,7 @@ class LeadingFactTest {
   void wrongSenderIsTheCauseOfALowMin() {
     edit("new SeqArgs(me, d)", "new SeqArgs(0, d)");
 
-    assertThat(problem("A", "F02").finding().cause()).isEqualTo(Rules.DONE_HONEST.id());
+    assertThat(problem("A", "F02").finding().causingRule()).contains(Rules.DONE_HONEST);
   }
 
   @Tag("ci")
@@ -267,7 +266,7 @@ class LeadingFactTest {
         "Integer n = args.n();\nInteger np = in.np;\nif (n == np || n > np) {");
 
     assertThat(shortenedProblem("A", "B12", "B26").finding().cause())
-        .isEqualTo(Cause.COPIES_COMPARED.id());
+        .isEqualTo(Cause.COPIES_COMPARED);
   }
 
   private void edit(String correct, String faulty) {

@@ -120,12 +120,12 @@ class MendingTest {
         + result
             .firstFailure()
             .flatMap(SeedRun::failure)
-            .map(failure -> " (" + failure.rule() + ": " + failure.text() + ")")
+            .map(failure -> " (" + failure.ruleId() + ": " + failure.text() + ")")
             .orElse("");
   }
 
   private static Predicate<Mistake> named(FaultFile mended) {
-    return mistake -> mistake.finding().rule().equals(mended.rule());
+    return mistake -> mistake.finding().ruleId().equals(mended.rule());
   }
 
   /** Grades as for a report, but saves time by not shrinking failed runs. */

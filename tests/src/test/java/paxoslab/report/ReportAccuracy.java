@@ -85,7 +85,7 @@ final class ReportAccuracy {
           if (seed <= lesson.seeds() && !LONGEST.contains(lesson.id())) {
             // The first run is executed twice, and differs if the peer isn't deterministic.
             SeedRun run = seed == 1 ? runner.runFirst(lesson, 1) : runner.run(lesson, seed);
-            if (run.trace().findings().stream().anyMatch(f -> f.rule().equals(fault.rule()))) {
+            if (run.trace().findings().stream().anyMatch(f -> f.ruleId().equals(fault.rule()))) {
               return lesson.id();
             }
           }

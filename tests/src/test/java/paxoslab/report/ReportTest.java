@@ -26,6 +26,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.diagnose.Hints;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
+import paxoslab.rules.ViolationCause;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
@@ -254,7 +256,7 @@ class ReportTest {
   @Test
   void aCauseAndWhatFollowsFromItAreOneMistake() {
     Finding cause = finding("exception-escaped", "the cause", "P.java:1");
-    Finding effect = late("decides-after-heal", "late", null, cause.rule());
+    Finding effect = late("decides-after-heal", "late", null, cause.ruleId());
 
     assertThat(
             report.text(
@@ -282,7 +284,8 @@ class ReportTest {
   }
 
   private static Finding late(String rule, String text, @Nullable String where, String cause) {
-    return new Finding(rule, Severity.BOUND, 1, 0, text, List.of(), where).because(cause);
+    return new Finding(ViolatedRule.withId(rule), Severity.BOUND, 1, 0, text, List.of(), where)
+        .because(cause == null ? null : ViolationCause.withId(cause));
   }
 
   @Test
@@ -356,7 +359,9 @@ class ReportTest {
   @ParameterizedTest
   @ValueSource(strings = {"state-lost", "state-unstored"})
   void lostStateExplainsEachRuleThatItsAcceptorBreaks(String cause) {
-    Finding lost = finding("promise-kept", "It lost that.", "P.java:9").because(cause);
+    Finding lost =
+        finding("promise-kept", "It lost that.", "P.java:9")
+            .because(cause == null ? null : ViolationCause.withId(cause));
     Finding unsearched = finding("promise-rises", "A long run.", "P.java:1");
 
     assertThat(
@@ -378,10 +383,15 @@ class ReportTest {
     assertThat(
             report.text(
                 grading(
-                    failed(lesson("A01", "T", 1), finding(rule, "one", line).because(cause)),
+                    failed(
+                        lesson("A01", "T", 1),
+                        finding(rule, "one", line)
+                            .because(cause == null ? null : ViolationCause.withId(cause))),
                     failed(
                         lesson("A02", "T", 1),
-                        finding(other, "another", otherLine).because(otherCause)))))
+                        finding(other, "another", otherLine)
+                            .because(
+                                otherCause == null ? null : ViolationCause.withId(otherCause))))))
         .contains("1 problem costs 10 of 10 points in 2 tests.");
   }
 
@@ -443,8 +453,15 @@ class ReportTest {
     LessonMethod lesson = lesson("A01", "One proposer", 1);
     Finding advice = advice("refuses-fresh-ballot", "p0 refuses prepare 5.");
     Finding late =
-        new Finding("decides-after-heal", Severity.BOUND, 1, 0, "It is late.", List.of(), null)
-            .because(advice.rule());
+        new Finding(
+                ViolatedRule.withId("decides-after-heal"),
+                Severity.BOUND,
+                1,
+                0,
+                "It is late.",
+                List.of(),
+                null)
+            .causedBy(advice);
     LessonResult failed = new LessonResult(lesson, List.of(run(lesson, 1, 10, advice, late)));
 
     assertThat(report.text(grading(failed))).contains("It is late.").doesNotContain("Noticed");

@@ -55,7 +55,7 @@ class CopiedValueSearchTest {
   void aComparisonThatFailsTheTestIsItsCause(String condition) throws IOException {
     Finding failure = failure(A01, peer(Map.of(CONDITION, condition)));
 
-    assertThat(failure.cause()).isEqualTo(Cause.COPIES_COMPARED.id());
+    assertThat(failure.cause()).isEqualTo(Cause.COPIES_COMPARED);
     assertThat(failure.line()).isEqualTo(LINE);
     assertThat(failure.origin().proved()).isTrue();
   }
@@ -80,7 +80,7 @@ class CopiedValueSearchTest {
   void aHarmlessComparisonIsNotReported(String condition) throws IOException {
     Finding failure = failure(A01, peerWithAnotherBug(condition));
 
-    assertThat(failure.cause()).isNotEqualTo(Cause.COPIES_COMPARED.id());
+    assertThat(failure.cause()).isNotEqualTo(Cause.COPIES_COMPARED);
     assertThat(quotedLines(failure)).isEmpty();
   }
 
@@ -88,7 +88,7 @@ class CopiedValueSearchTest {
   void aComparisonBesideAnotherBugIsQuotedButNotBlamed() throws IOException {
     Finding failure = failure(A01, peerWithAnotherBug("(i.va == v || seq >= 0)"));
 
-    assertThat(failure.cause()).isNotEqualTo(Cause.COPIES_COMPARED.id());
+    assertThat(failure.cause()).isNotEqualTo(Cause.COPIES_COMPARED);
     assertThat(failure.line()).isNotEqualTo(LINE);
     assertThat(quotedLines(failure)).containsExactly(LINE);
   }

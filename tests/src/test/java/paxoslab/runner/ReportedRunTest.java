@@ -125,7 +125,7 @@ class ReportedRunTest {
     Finding failure =
         failure(run(scenario(id), compile(reference, Map.of("KvStoreClient.java", stubborn))));
 
-    assertThat(failure.cause()).isEqualTo(Cause.REQUESTS_LOST.id());
+    assertThat(failure.cause()).isEqualTo(Cause.REQUESTS_LOST);
     assertThat(failure.line()).startsWith("KvStoreClient.java");
   }
 
@@ -163,7 +163,7 @@ class ReportedRunTest {
 
     Finding warning =
         trace.findings().stream()
-            .filter(finding -> finding.rule().equals(Rules.RESENDS_DECIDED_FOREVER.id()))
+            .filter(finding -> finding.violates(Rules.RESENDS_DECIDED_FOREVER))
             .findFirst()
             .orElseThrow();
     TraceEvent.Send choose = (TraceEvent.Send) trace.events().get(warning.at());
@@ -182,7 +182,7 @@ class ReportedRunTest {
   void idlePollingIsNotBlamedForAClientThatNeverReturns() throws IOException {
     Finding failure = failure(run("B", "M07", "b-client-hides-its-flag", "KvStoreClient"));
 
-    assertThat(failure.cause()).isEqualTo(Cause.DONE_IGNORED.id());
+    assertThat(failure.cause()).isEqualTo(Cause.DONE_IGNORED);
     assertThat(failure.line()).isEqualTo("KvStoreClient.java:29");
   }
 

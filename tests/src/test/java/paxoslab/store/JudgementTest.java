@@ -10,6 +10,7 @@ import paxoslab.check.TraceBuilder;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.FaultyRun;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
@@ -51,9 +52,11 @@ class JudgementTest {
     TraceBuilder peers = TraceBuilder.peers(3).start(0, "a").start(2, "b");
     Trace run = peers.prepare(0, 1, 3).prepare(2, 1, 5).accept(0, 1, 3, "a").trace();
     List<Finding> found = judged(run, List.of());
-    assertThat(found).extracting(Finding::rule).contains("promise-kept");
+    assertThat(found).extracting(Finding::ruleId).contains("promise-kept");
 
-    Finding earlier = new Finding("promise-kept", Severity.HARD, 0, 0, "Earlier.", List.of(), null);
+    Finding earlier =
+        new Finding(
+            ViolatedRule.withId("promise-kept"), Severity.HARD, 0, 0, "Earlier.", List.of(), null);
 
     assertThat(judged(run, List.of(earlier))).startsWith(earlier).containsAll(found);
   }
@@ -65,7 +68,7 @@ class JudgementTest {
     Assignment paxos = Part.A;
 
     assertThat(paxos.checkRun(run, true))
-        .extracting(Finding::rule)
+        .extracting(Finding::ruleId)
         .containsExactly("forgotten-stays");
     assertThat(paxos.checkRun(run, false)).isEmpty();
   }

@@ -37,7 +37,6 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.os.HeldFiles;
 import paxoslab.solution.Sources;
 import paxoslab.trace.TextOnlyFindings;
-import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deaf;
 import paxoslab.trace.TraceEvent.Heal;
 import paxoslab.trace.TraceReader;
@@ -142,6 +141,7 @@ class ArchitectureTest {
   /** The classes that describe, draw or repeat a single heal or deafness, and keep no state. */
   private static final Set<String> REACT_TO_ONE_FAULT_EVENT =
       Set.of(
+          "check.GroupChecks",
           "check.ballots.LivelockDetector",
           "diagnose.EventText",
           "visualizer.branch.OutcomeEventSelector",
@@ -332,16 +332,6 @@ class ArchitectureTest {
       }
     }
     assertThat(users).hasSameElementsAs(REACT_TO_ONE_FAULT_EVENT);
-  }
-
-  @Test
-  void onlyTopologyReadsTheTextOfAFault() {
-    noClasses()
-        .that()
-        .resideOutsideOfPackages("paxoslab.topology", "paxoslab.trace")
-        .should()
-        .callMethod(TraceEvent.Note.class, "text")
-        .check(main);
   }
 
   /** A child JVM's class path has no library but ASM, and a missing class would fail a student. */

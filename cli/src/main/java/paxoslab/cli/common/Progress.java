@@ -66,7 +66,7 @@ public final class Progress implements GradingListener, AutoCloseable {
 
   /** The line that reports a failure before the search for its explanation begins. */
   public static String verdict(String subject, Finding violation) {
-    return "%s fails (%s). Looking for an explanation.\n\n".formatted(subject, violation.rule());
+    return "%s fails (%s). Looking for an explanation.\n\n".formatted(subject, violation.ruleId());
   }
 
   /** Prints the {@link #verdict} of a search, also if there is no terminal. */

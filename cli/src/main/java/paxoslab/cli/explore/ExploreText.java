@@ -98,7 +98,7 @@ record ExploreText(
       int headlineEnd = explanation.indexOf('\n');
       out.append('\n').append(palette.bad(explanation.substring(0, headlineEnd)));
       out.append(explanation.substring(headlineEnd)).append('\n');
-      String rule = hints == Hints.NONE ? "a rule" : failure.finding().rule();
+      String rule = hints == Hints.NONE ? "a rule" : failure.finding().ruleId();
       out.append(summary).append(palette.bad("the last one violated " + rule)).append('\n');
     }
     if (exhaustive == null) {
@@ -254,7 +254,7 @@ record ExploreText(
     Finding finding = failure.finding();
     return new ViolatingRun(
         failure.original().trace().header().seed(),
-        finding.rule(),
+        finding.ruleId(),
         finding.text(),
         finding.where(),
         failure.shrunk().steps(),

@@ -66,7 +66,7 @@ final class SeedSearch {
   }
 
   private static boolean isUndecided(Finding finding) {
-    return finding.rule().equals(LabRules.UNDECIDED.id());
+    return finding.violates(LabRules.UNDECIDED);
   }
 
   private static void showProgress(long runs, Progress progress) {

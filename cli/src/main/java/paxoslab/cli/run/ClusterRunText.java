@@ -86,7 +86,7 @@ final class ClusterRunText {
 
   private static Optional<Finding> firstBrokenPromise(Trace trace) {
     return trace.findings().stream()
-        .filter(finding -> finding.rule().equals(Rules.PROMISE_HONEST.id()))
+        .filter(finding -> finding.violates(Rules.PROMISE_HONEST))
         .findFirst();
   }
 

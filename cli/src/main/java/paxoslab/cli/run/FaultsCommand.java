@@ -320,7 +320,7 @@ public final class FaultsCommand extends LabCommand {
     }
     return "%s  %s (%d of %d runs)"
         .formatted(
-            verdict.lesson(), verdict.finding().rule(), verdict.noticedRuns(), verdict.runs());
+            verdict.lesson(), verdict.finding().ruleId(), verdict.noticedRuns(), verdict.runs());
   }
 
   private static String why(FaultVerdict verdict) {

@@ -37,13 +37,13 @@ record FindingsText(Trace trace, List<Finding> findings, boolean truncated) {
 
   private boolean isComplete() {
     return !truncated
-        && findings.stream().map(Finding::rule).noneMatch(LabRules.UNDECIDED.id()::equals);
+        && findings.stream().noneMatch(finding -> finding.violates(LabRules.UNDECIDED));
   }
 
   private long violatedRuleCount() {
     return findings.stream()
         .filter(finding -> finding.severity() != Severity.ADVICE)
-        .map(Finding::rule)
+        .map(Finding::ruleId)
         .filter(rule -> !rule.equals(LabRules.UNDECIDED.id()))
         .distinct()
         .count();
@@ -72,7 +72,7 @@ record FindingsText(Trace trace, List<Finding> findings, boolean truncated) {
     String at = finding.at() == TraceEvent.NONE ? "" : ", at event " + finding.at();
     String where = finding.where() == null ? "" : "\n        " + finding.where();
     String rule = finding.ruleInWords().map(r -> "\n        " + r.sentence()).orElse("");
-    return coloured + "  " + finding.rule() + at + "\n        " + finding.text() + rule + where;
+    return coloured + "  " + finding.ruleId() + at + "\n        " + finding.text() + rule + where;
   }
 
   private String summary() {

@@ -316,7 +316,7 @@ final class TestRound {
     return result
         .firstFailure()
         .flatMap(SeedRun::failure)
-        .filter(violation -> violation.rule().equals(Rules.LESSON.id()))
+        .filter(violation -> violation.violates(Rules.LESSON))
         .isPresent();
   }
 

@@ -24,6 +24,7 @@ import paxoslab.diagnose.TraceIndex;
 import paxoslab.report.Shell;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
@@ -45,8 +46,8 @@ import paxoslab.wire.Place;
  * from a snapshot. That check appears as a step with the pseudo event {@link NodeStep#TWIN_CHECK}.
  */
 final class VarsReport {
-  private static final Set<String> ENDLESS_WAIT_RULES =
-      Set.of(HostRules.STUCK.id(), HostRules.HANDLER_DEADLOCK.id(), HostRules.TASK_LEAK.id());
+  private static final Set<RuleEntry> ENDLESS_WAIT_RULES =
+      Set.of(HostRules.STUCK, HostRules.HANDLER_DEADLOCK, HostRules.TASK_LEAK);
 
   private final Trace trace;
   private final Debugger debugger;
@@ -85,7 +86,7 @@ final class VarsReport {
             failure.kind() == Finding.Kind.PROGRESS
                 || missedDeadline(failure)
                 || failure.severity() == Severity.BOUND
-                || ENDLESS_WAIT_RULES.contains(failure.rule()))
+                || failure.violatesAny(ENDLESS_WAIT_RULES))
         .isPresent();
   }
 
@@ -171,7 +172,7 @@ final class VarsReport {
       return null;
     }
     // Only the twin check can show that a snapshot isn't restored correctly.
-    boolean needsTwinCheck = failure.rule().equals(LabRules.SAVE_RESTORE.id());
+    boolean needsTwinCheck = failure.violates(LabRules.SAVE_RESTORE);
     return debugger
         .failingStep()
         .filter(step -> !needsTwinCheck || step.at().event() == NodeStep.TWIN_CHECK)
@@ -187,12 +188,12 @@ final class VarsReport {
       // A test's assertion counts unless it points to a node or to events.
       return failure.peer() == TraceEvent.NONE && failure.evidence().isEmpty();
     }
-    boolean isLabInvariant = failure.law() != null;
-    if (isLabInvariant || failure.rule().equals(LabRules.SAVE_RESTORE.id())) {
+    boolean isLabInvariant = failure.isDeclared();
+    if (isLabInvariant || failure.violates(LabRules.SAVE_RESTORE)) {
       return false;
     }
     // The remaining opt-in rules are about message counts, memory use and conflicting claims.
-    return LabRules.isOptIn(failure.rule()) || failure.rule().equals(Rules.VALUES_RELEASED.id());
+    return LabRules.isOptIn(failure.ruleId()) || failure.violates(Rules.VALUES_RELEASED);
   }
 
   /**

@@ -28,6 +28,7 @@ import paxoslab.host.local.LocalHosts;
 import paxoslab.report.Palette;
 import paxoslab.report.QuietPeer;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Choice;
@@ -135,7 +136,8 @@ class TraceCommandsTest {
 
   @Test
   void aCorrectedRunOfASearchLeadsBackToTheSearch() {
-    Finding broken = new Finding("once", Severity.HARD, 0, 0, "twice", List.of(), null);
+    Finding broken =
+        new Finding(ViolatedRule.withId("once"), Severity.HARD, 0, 0, "twice", List.of(), null);
     Trace recorded = new Trace(searched("before"), List.of(), List.of(), List.of(broken));
     Trace again = new Trace(searched("after"), List.of(), List.of(), List.of());
 
@@ -145,7 +147,8 @@ class TraceCommandsTest {
 
   @Test
   void aCorrectedRunThatWasPlayedByHandLeadsToTheLessons() {
-    Finding broken = new Finding("once", Severity.HARD, 0, 0, "twice", List.of(), null);
+    Finding broken =
+        new Finding(ViolatedRule.withId("once"), Severity.HARD, 0, 0, "twice", List.of(), null);
     Trace recorded = new Trace(header("LIVE", "", "before"), List.of(), List.of(), List.of(broken));
     Trace again = new Trace(header("LIVE", "", "after"), List.of(), List.of(), List.of());
 
@@ -167,7 +170,14 @@ class TraceCommandsTest {
     Surroundings surroundings =
         new Surroundings(place, place, nowhere, nowhere, false, false, Map.of(), List.of());
     Finding broken =
-        new Finding("once", Severity.HARD, 0, 0, "twice", List.of(), "RaftServer.java:41");
+        new Finding(
+            ViolatedRule.withId("once"),
+            Severity.HARD,
+            0,
+            0,
+            "twice",
+            List.of(),
+            "RaftServer.java:41");
     Trace run = new Trace(searched("1"), List.of(), List.of(), List.of(broken));
 
     assertThat(new DebuggedReplay(surroundings, run, "s1", null).instructions(5005))
@@ -329,8 +339,10 @@ class TraceCommandsTest {
 
   @Test
   void checkerThatGaveUpIsNeitherAPassNorAViolation() {
-    Finding gaveUp = new Finding("undecided", Severity.HARD, 0, 0, "", List.of(), null);
-    Finding violation = new Finding("agreement", Severity.HARD, 0, 0, "", List.of(), null);
+    Finding gaveUp =
+        new Finding(ViolatedRule.withId("undecided"), Severity.HARD, 0, 0, "", List.of(), null);
+    Finding violation =
+        new Finding(ViolatedRule.withId("agreement"), Severity.HARD, 0, 0, "", List.of(), null);
 
     for (Finding finding : List.of(gaveUp, gaveUp.asAdvice())) {
       FindingsText alone = new FindingsText(run(), List.of(finding), false);

@@ -10,6 +10,8 @@ import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.PartResult;
 import paxoslab.report.ScoredBug;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
+import paxoslab.rules.ViolationCause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 
@@ -57,14 +59,14 @@ public record GradedBug(List<PartResult> parts) implements ScoredBug {
     PartFailure failure = failure();
     Severity severity = Severity.valueOf(failure.severity().toUpperCase(Locale.ROOT));
     return new Finding(
-            failure.rule(),
+            ViolatedRule.withId(failure.rule()),
             severity,
             TraceEvent.NONE,
             TraceEvent.NONE,
             failure.text(),
             List.of(),
             failure.where())
-        .because(failure.cause());
+        .because(failure.cause() == null ? null : ViolationCause.withId(failure.cause()));
   }
 
   @Override

@@ -28,6 +28,8 @@ import paxoslab.report.Report;
 import paxoslab.report.RunAgain;
 import paxoslab.report.ScoredBug;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
+import paxoslab.rules.ViolationCause;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
@@ -44,8 +46,15 @@ class FailureFilesTest {
 
   private static Finding finding(String rule, String line, @Nullable String cause) {
     String text = rule + " broke.";
-    return new Finding(rule, Severity.HARD, 0, 0, text, List.of(), "PaxosPeer.java:" + line)
-        .because(cause);
+    return new Finding(
+            ViolatedRule.withId(rule),
+            Severity.HARD,
+            0,
+            0,
+            text,
+            List.of(),
+            "PaxosPeer.java:" + line)
+        .because(cause == null ? null : ViolationCause.withId(cause));
   }
 
   private static LessonResult failed(String id, Finding found, @Nullable Finding shortened) {

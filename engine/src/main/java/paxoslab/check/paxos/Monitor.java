@@ -14,6 +14,7 @@ import paxoslab.check.ballots.Promised;
 import paxoslab.check.ballots.Round;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Finding.Step;
 import paxoslab.trace.TraceEvent;
@@ -162,12 +163,18 @@ abstract class Monitor {
       List<Integer> evidence,
       @Nullable Cause cause,
       Step... steps) {
-    String why = cause == null ? null : cause.id();
+
     Stream<Integer> first = evidence.stream().filter(id -> id != TraceEvent.NONE).limit(MOST_MARKS);
     return new Finding(
-            rule.id(), rule.severity(), shows, peer, text, rising(evidence.stream(), shows), where)
+            new ViolatedRule.BuiltIn(rule),
+            rule.severity(),
+            shows,
+            peer,
+            text,
+            rising(evidence.stream(), shows),
+            where)
         .saying(text, List.of(steps))
-        .because(why)
+        .because(cause)
         .marking(rising(first, shows));
   }
 

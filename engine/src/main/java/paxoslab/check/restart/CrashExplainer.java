@@ -62,7 +62,7 @@ public final class CrashExplainer {
 
   /** Returns true if a violation's cause is one of the persistence bugs. */
   public static boolean hasPersistenceCause(Finding finding) {
-    return CAUSES.stream().anyMatch(cause -> cause.id().equals(finding.cause()));
+    return finding.hasAnyCause(CAUSES);
   }
 
   /**

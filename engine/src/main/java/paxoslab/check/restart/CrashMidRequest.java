@@ -97,7 +97,7 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
             .mapToInt(Kill::id)
             .findFirst()
             .orElse(write.id());
-    Finding halfWritten = finding.because(Cause.HALF_WRITTEN.id());
+    Finding halfWritten = finding.because(Cause.HALF_WRITTEN);
 
     List<Step> steps =
         List.of(

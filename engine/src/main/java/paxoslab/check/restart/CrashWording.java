@@ -41,7 +41,7 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
             new Step(message.id(), nodeName() + " wrote nothing new to its disk", "saves nothing"),
             new Step(crashId, nodeName() + " crashed"));
     return extend(
-        finding.because(Cause.UNWRITTEN.id()),
+        finding.because(Cause.UNWRITTEN),
         text,
         steps,
         message.at(),
@@ -57,7 +57,7 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
    */
   Finding describeLostWrite(Finding finding, Disk write, int lastVersionId) {
     int crashId = disks.crashBefore(restart);
-    Finding described = addLostWriteText(finding, write, crashId).because(Cause.WRITTEN_LATE.id());
+    Finding described = addLostWriteText(finding, write, crashId).because(Cause.WRITTEN_LATE);
     return extend(
         described,
         /* sentence= */ "",
@@ -81,7 +81,7 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
     Step lost = new Step(crashId, nodeName() + " crashed, and its disk lost that change");
     // A lab's own invariant describes only the effect, so put the cause first. Do that only for a
     // reply, because a leader may correctly send entries before it has synced them.
-    boolean isLabInvariant = finding.law() != null;
+    boolean isLabInvariant = finding.isDeclared();
     if (isLabInvariant && message instanceof Reply && wroteBeforeMessage) {
       String cause = nodeName() + " replied before its disk had synced";
       String text =
@@ -116,7 +116,7 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
             new Step(deletion.id(), nodeName() + " deleted " + deletion.name()),
             new Step(crashId, nodeName() + " crashed" + loss));
     return extend(
-        finding.because(Cause.DELETED_EARLY.id()),
+        finding.because(Cause.DELETED_EARLY),
         text,
         steps,
         blamed.at(),
@@ -167,7 +167,7 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
                 "writes to its disk"),
             new Step(crashId, nodeName() + " crashed"));
     return extend(
-        finding.because(Cause.WRITTEN_WRONG.id()),
+        finding.because(Cause.WRITTEN_WRONG),
         text,
         steps,
         write.at(),

@@ -22,7 +22,7 @@ import paxoslab.wire.Value;
 record DeletedRecordExplainer(Header header, List<TraceEvent> events, DiskHistory disks) {
   /** The violation with that deletion and its line; empty if there was none. */
   Optional<Finding> explain(Finding finding) {
-    if (finding.law() == null
+    if (!finding.isDeclared()
         || finding.blamed().isPresent()
         || finding.facts().values().isEmpty()) {
       return Optional.empty();

@@ -44,7 +44,7 @@ public final class UndoneWriteHint {
             ? !CrashExplainer.hasPersistenceCause(finding)
             : isUnexplainedResult(finding);
     boolean isSymptom =
-        finding.law() == null && finding.severity() != Severity.ADVICE && isUnexplained;
+        !finding.isDeclared() && finding.severity() != Severity.ADVICE && isUnexplained;
     // In a replica group, the disk is written by the consensus code of another lab.
     if (!isSymptom || !header.groups().isEmpty()) {
       return finding;

@@ -124,6 +124,6 @@ public final class StoreChecks {
     Send last = sends.isEmpty() ? null : sends.get(sends.size() - 1);
     return history
         .createViolation(StoreRules.KV_ANSWERED, operation, last, text, evidence)
-        .because(sends.isEmpty() ? Cause.NOBODY_ASKED.id() : null);
+        .because(sends.isEmpty() ? Cause.NOBODY_ASKED : null);
   }
 }

@@ -67,7 +67,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
   }
 
   private static boolean violates(Finding finding, RuleEntry... rules) {
-    return Stream.of(rules).anyMatch(rule -> rule.id().equals(finding.rule()));
+    return finding.violates(rules);
   }
 
   /**
@@ -80,8 +80,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
     String fact = describe(operation) + " " + outcome + describeLastStart(progress);
     Finding led = prepend(fact, stall.alsoShownBy(Stream.of(operation.call().id())));
     boolean endsAtServer =
-        Stream.of(Cause.SERVER_REFUSES, Cause.SERVER_SILENT, Cause.PROPOSED_IN_MANY)
-            .anyMatch(cause -> cause.id().equals(stall.cause()));
+        stall.hasCause(Cause.SERVER_REFUSES, Cause.SERVER_SILENT, Cause.PROPOSED_IN_MANY);
     if (stall.cause() != null && !endsAtServer) {
       return led.headed(stall.summary().headline(), stall.summary().brief());
     }
@@ -101,7 +100,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
         .headed(describe(done))
         .at(call.id(), call.peer())
         .shownBy(stall.evidenceWith(Stream.of(call.id())), line)
-        .because(Cause.SERVER_DONE_EARLY.id());
+        .because(Cause.SERVER_DONE_EARLY);
   }
 
   private static Finding prepend(String sentence, Finding finding) {
@@ -198,7 +197,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
                 .formatted(name(retry), OperationMatcher.idFields(retry.msg()).get(0)))
         .at(finding.at(), retry.from())
         .shownBy(finding.evidenceWith(Stream.of(retry.id())), retry.at())
-        .because(Cause.RENUMBERED.id());
+        .because(Cause.RENUMBERED);
   }
 
   /**
@@ -241,7 +240,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
         .at(finding.at(), request.from())
         .shownBy(
             finding.evidenceWith(Stream.of(request.id(), other.sends().get(0).id())), request.at())
-        .because(Cause.NUMBER_REUSED.id())
+        .because(Cause.NUMBER_REUSED)
         .marking(List.of(request.id(), Math.max(request.id(), finding.at())));
   }
 

@@ -313,7 +313,7 @@ record WrongReadExplainer(StoreResultDiagnosis store, StoreOperationIndex index,
         explained
             .at(finding.at(), causeEvent.peer())
             .shownBy(evidence, causeEvent.at())
-            .because(cause.id())
+            .because(cause)
             .marking(List.of(causeEvent.id(), finding.at())));
   }
 }

@@ -67,6 +67,6 @@ final class Account {
         .saying(violation.text(), allSteps)
         .at(proof.isEmpty() ? violation.at() : proof.get(proof.size() - 1), diagnosis.peer())
         .shownBy(violation.evidenceWith(proof.stream()), diagnosis.where())
-        .because(diagnosis.cause().id());
+        .because(diagnosis.cause());
   }
 }

@@ -141,7 +141,7 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
         send != null || task.life().waits() > 1 ? Cause.TASK_STILL_LOOPS : Cause.TASK_STILL_WAITS;
     return account
         .applyTo(violation, example.node, send == null ? task.at() : send.at())
-        .because(Objects.requireNonNullElse(violation.cause(), cause.id()))
+        .because(Objects.requireNonNullElse(violation.cause(), cause))
         .headed(headline);
   }
 

@@ -79,7 +79,7 @@ public final class ValueLeak {
     Finding leak =
         account
             .applyTo(violation, violation.peer(), line)
-            .because(late == null ? null : Cause.STORED_LATE.id())
+            .because(late == null ? null : Cause.STORED_LATE)
             .headed(headline);
     return holder == null ? leak : withField(leak, holder);
   }

@@ -56,42 +56,40 @@ final class EscapedException {
       return Effect.Fault.ofMemory(NodeLimits.fullHeapMessage(), where, frames);
     } else if (thrown instanceof StackOverflowError) {
       String text = "calls nested too deeply in " + from;
-      return new Effect.Fault(HostRules.DEEP_RECURSION.id(), text, where, frames);
+      return new Effect.Fault(HostRules.DEEP_RECURSION, text, where, frames);
     } else if (thrown instanceof UnsupportedOperationException
         && String.valueOf(message(thrown)).startsWith(NOT_IMPLEMENTED)) {
       String text = message(thrown) + unwritten(thrown, where);
-      return new Effect.Fault(HostRules.NOT_IMPLEMENTED.id(), text, where, frames);
+      return new Effect.Fault(HostRules.NOT_IMPLEMENTED, text, where, frames);
     } else if (thrown instanceof NoHandlerException) {
       String text = String.valueOf(message(thrown));
-      return new Effect.Fault(
-          HostRules.EXCEPTION_ESCAPED.id(), text, null, List.of(), Cause.NO_HANDLER.id());
+      return new Effect.Fault(HostRules.EXCEPTION_ESCAPED, text, null, List.of(), Cause.NO_HANDLER);
     } else if (thrown instanceof Watches.NoFateException) {
       String text = String.valueOf(message(thrown));
-      return new Effect.Fault(
-          HostRules.EXCEPTION_ESCAPED.id(), text, where, frames, Cause.NULL_STATUS.id());
+      return new Effect.Fault(HostRules.EXCEPTION_ESCAPED, text, where, frames, Cause.NULL_STATUS);
     }
     Optional<Throwable> unfit =
         causes(thrown).filter(UnfitMachineException.class::isInstance).findFirst();
     if (unfit.isPresent()) {
       return new Effect.Fault(
-          HostRules.EXCEPTION_ESCAPED.id(),
+          HostRules.EXCEPTION_ESCAPED,
           String.valueOf(unfit.get().getMessage()),
           null,
           List.of(),
-          Cause.MACHINE_UNFIT.id());
+          Cause.MACHINE_UNFIT);
     }
     String text = describe(thrown) + " escaped from " + from;
-    return new Effect.Fault(HostRules.EXCEPTION_ESCAPED.id(), text, where, frames, cause(thrown));
+    return new Effect.Fault(HostRules.EXCEPTION_ESCAPED, text, where, frames, cause(thrown));
   }
 
   /** The id of the cause that the types of the exceptions tell, or null. */
-  private static @Nullable String cause(Throwable thrown) {
+  private static @Nullable Cause cause(Throwable thrown) {
     return causes(thrown)
         .flatMap(t -> CAUSES.entrySet().stream().filter(type -> type.getKey().isInstance(t)))
-        .map(type -> type.getValue().id())
+        .map(type -> type.getValue())
         .findFirst()
-        .orElseGet(() ->
-            causes(thrown).anyMatch(EscapedException::isBadRange) ? Cause.BAD_INDEX.id() : null);
+        .orElseGet(
+            () -> causes(thrown).anyMatch(EscapedException::isBadRange) ? Cause.BAD_INDEX : null);
   }
 
   /** {@code subList} throws another type if its range ends before it begins. */

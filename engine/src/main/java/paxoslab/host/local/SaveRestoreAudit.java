@@ -10,6 +10,7 @@ import paxoslab.host.node.SaveRestoreCheck;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.solution.Solution;
 
 /**
@@ -17,7 +18,7 @@ import paxoslab.solution.Solution;
  * student's line.
  */
 record SaveRestoreAudit(NodeExecutor node, Solution.LoadedPeer loaded) {
-  private static final String RULE = LabRules.SAVE_RESTORE.id();
+  private static final RuleEntry RULE = LabRules.SAVE_RESTORE;
 
   /**
    * Adds at most one fault to the {@linkplain paxoslab.host.Host turn}; it doesn't halt the server.
@@ -30,7 +31,7 @@ record SaveRestoreAudit(NodeExecutor node, Solution.LoadedPeer loaded) {
             .filter(SaveRestoreCheck::hasCommands);
     if (check.isEmpty()) {
       String text = "no state machine has applied a command.";
-      node.effects.add(new Effect.Fault(RULE, text, null, List.of(), Cause.NO_COMMANDS.id()));
+      node.effects.add(new Effect.Fault(RULE, text, null, List.of(), Cause.NO_COMMANDS));
     } else {
       check.get().check(ifRestored).map(this::fault).ifPresent(node.effects::add);
     }
@@ -41,7 +42,7 @@ record SaveRestoreAudit(NodeExecutor node, Solution.LoadedPeer loaded) {
       return exceptionFault(
           "an extra server object, created for this check, threw ",
           unchecked.thrown(),
-          Cause.NO_TWINS.id());
+          Cause.NO_TWINS);
     }
     SaveRestoreCheck.Differs differs = (SaveRestoreCheck.Differs) outcome;
     Throwable thrown = differs.thrown();
@@ -54,9 +55,9 @@ record SaveRestoreAudit(NodeExecutor node, Solution.LoadedPeer loaded) {
             List.of());
   }
 
-  private Effect.Fault exceptionFault(String prefix, Throwable thrown, @Nullable String cause) {
+  private Effect.Fault exceptionFault(String prefix, Throwable thrown, @Nullable Cause cause) {
     Effect.Fault escaped = EscapedException.fault(thrown, "a twin", node.code);
-    return escaped.rule().equals(HostRules.NOT_IMPLEMENTED.id())
+    return escaped.rule().equals(HostRules.NOT_IMPLEMENTED)
         ? escaped
         : new Effect.Fault(
             RULE,

@@ -106,13 +106,13 @@ final class TurnEffects {
 
   /** Records an error that ends the test, as {@link #fault(Effect.Fault)} does. */
   Error fault(RuleEntry rule, String text, @Nullable String where) {
-    return fault(new Effect.Fault(rule.id(), text, where, List.of()));
+    return fault(new Effect.Fault(rule, text, where, List.of()));
   }
 
   /** Reports a misuse of the API that counts as an exception, though none was thrown. */
   Error misuse(Cause cause, String text, @Nullable String where) {
-    String rule = HostRules.EXCEPTION_ESCAPED.id();
-    return fault(new Effect.Fault(rule, text, where, List.of(), cause.id()));
+    RuleEntry rule = HostRules.EXCEPTION_ESCAPED;
+    return fault(new Effect.Fault(rule, text, where, List.of(), cause));
   }
 
   /** Reports a value that can't be sent. */
@@ -126,13 +126,13 @@ final class TurnEffects {
   }
 
   Error tooLong(Cause cause, String text, @Nullable String where) {
-    return fault(new Effect.Fault(HostRules.RUN_LIMITS.id(), text, where, List.of(), cause.id()));
+    return fault(new Effect.Fault(HostRules.RUN_LIMITS, text, where, List.of(), cause));
   }
 
   Error unsendable(@Nullable Cause cause, String text, @Nullable String where) {
-    String causeId = cause == null ? null : cause.id();
-    String rule = HostRules.UNSENDABLE_VALUE.id();
-    return fault(new Effect.Fault(rule, text, where, List.of(), causeId));
+
+    RuleEntry rule = HostRules.UNSENDABLE_VALUE;
+    return fault(new Effect.Fault(rule, text, where, List.of(), cause));
   }
 
   /** Records an error that ends the test; only the first counts. The caller throws the result. */

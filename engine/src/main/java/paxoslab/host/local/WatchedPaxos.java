@@ -66,8 +66,8 @@ final class WatchedPaxos implements Paxos {
             Brief.of(start.value()),
             times,
             forgotten ? "; its peer has forgotten that instance, because min() is " + min : "");
-    String cause = forgotten ? Cause.SERVER_FORGOT.id() : null;
-    return new Effect.Fault(HostRules.BUSY_LOOP.id(), text, start.at(), List.of(), cause);
+    Cause cause = forgotten ? Cause.SERVER_FORGOT : null;
+    return new Effect.Fault(HostRules.BUSY_LOOP, text, start.at(), List.of(), cause);
   }
 
   @Override

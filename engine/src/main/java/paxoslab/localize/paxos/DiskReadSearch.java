@@ -48,8 +48,7 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
   /** Empty unless the node restarted from its disk after the violation's evidence begins. */
   public static Optional<DiskReadSearch> of(FailedRun run) {
     Finding finding = run.finding;
-    if (LineLabel.isTaskViolation(finding)
-        && !finding.rule().equals(HostRules.EXCEPTION_ESCAPED.id())) {
+    if (LineLabel.isTaskViolation(finding) && !finding.violates(HostRules.EXCEPTION_ESCAPED)) {
       return Optional.empty(); // A replay would repeat an endless loop, or fill the memory again.
     }
     // A missed deadline's event may precede the restart.
@@ -192,7 +191,7 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
         .saying(text, steps)
         .shownBy(evidence, lineOfRead(name))
         .blaming(lineOfRead(name))
-        .because(Cause.UNWRITTEN.id());
+        .because(Cause.UNWRITTEN);
   }
 
   private @Nullable String lineOfRead(String name) {
@@ -220,7 +219,7 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
         .withSteps(new Finding.Step(restart.id(), fact))
         .followedBy("That record survived the crash, but " + fact)
         .shownBy(run.finding.evidenceWith(Stream.of(restart.id())), run.violatingEvent.at())
-        .because(Cause.RECORD_UNREAD.id());
+        .because(Cause.RECORD_UNREAD);
   }
 
   private String peer() {

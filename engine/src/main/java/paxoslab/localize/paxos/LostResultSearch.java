@@ -74,7 +74,7 @@ final class LostResultSearch {
     }
     // It is correct to discard old instances when min() rises. If that lowers max(), the bug is in
     // max(), so no line of this turn is blamed.
-    boolean lostByForgetting = run.rule.equals(Rules.MAX_LAW.id()) && changesMin(turn);
+    boolean lostByForgetting = run.isAbout(Rules.MAX_LAW) && changesMin(turn);
     return Optional.of(
         Loss.atLine(turn, lostByForgetting ? null : peer.lineThatChanges(turn, wrongAfter)));
   }

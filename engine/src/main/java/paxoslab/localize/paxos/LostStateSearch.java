@@ -138,7 +138,7 @@ public final class LostStateSearch {
             0, idleMicros, micros -> peer.replyMatches(probe, before, idleSince + micros));
     long keptMicros = idleSince + microsToExpiry - peer.inputOf(storedTurn).nowMicros();
     // If the acceptor should have rejected, look for the condition that checked the time.
-    boolean shouldHaveRejected = !run.rule.equals(Rules.PROMISE_HONEST.id()) && !isWrongRejection();
+    boolean shouldHaveRejected = !run.isAbout(Rules.PROMISE_HONEST) && !isWrongRejection();
     String line =
         shouldHaveRejected
             ? new WrongConditionSearch(run)
@@ -197,7 +197,7 @@ public final class LostStateSearch {
 
   /** True if the violation is that an acceptor rejected a ballot without a reason. */
   private boolean isWrongRejection() {
-    return run.rule.equals(Rules.REFUSES_FRESH_BALLOT.id());
+    return run.isAbout(Rules.REFUSES_FRESH_BALLOT);
   }
 
   /** True if a peer handles a ballot of the same instance in this turn. */
@@ -217,14 +217,13 @@ public final class LostStateSearch {
     Predicate<Record> isOk = Messages::isYes;
     if (request == null) {
       return Optional.empty();
-    } else if (run.rule.equals(Rules.PROMISE_HONEST.id())) {
+    } else if (run.isAbout(Rules.PROMISE_HONEST)) {
       // The promise didn't report what the acceptor had accepted.
       return contradictedVote(wrongReply)
           .flatMap(index::request)
           .map(
               accepted -> new ReplyProbe(request, reply -> omitsAcceptance(reply, accepted.msg())));
-    } else if (run.rule.equals(Rules.PROMISE_KEPT.id())
-        || run.rule.equals(Rules.PROMISE_RISES.id())) {
+    } else if (run.isAbout(Rules.PROMISE_KEPT) || run.isAbout(Rules.PROMISE_RISES)) {
       // The acceptor replied ok to a ballot that its promise ruled out.
       return Optional.of(new ReplyProbe(request, isOk));
     } else if (isWrongRejection()) {
@@ -286,7 +285,7 @@ public final class LostStateSearch {
                 FailedRun.mergeEventIds(finding.evidence(), event),
                 hasLine ? loss.line() : finding.where())
             .marking(FailedRun.mergeEventIds(marks, event))
-            .because(isWrongRejection() ? finding.cause() : loss.cause().id());
+            .because(isWrongRejection() ? finding.cause() : loss.cause());
     if (explained.blamed().isPresent()) {
       // Reports take the line from a blamed step if there is one, so give it the same line.
       explained = explained.blaming(explained.where());

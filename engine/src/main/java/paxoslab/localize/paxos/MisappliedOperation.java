@@ -293,10 +293,7 @@ public record MisappliedOperation(
    */
   private Finding withLine(Finding finding, Finding.Step step, @Nullable String line, Cause cause) {
     Finding explained =
-        finding
-            .at(finding.at(), get.reply().from())
-            .withSteps(step.blamed(true))
-            .because(cause.id());
+        finding.at(finding.at(), get.reply().from()).withSteps(step.blamed(true)).because(cause);
     List<Integer> evidence = finding.evidenceWith(Stream.of(suspect.operation().call().id()));
     return step.event() == TraceEvent.NONE
         ? explained.shownBy(evidence, line).withNote(line, step.text())

@@ -43,7 +43,7 @@ public final class MissingRequest {
     int lastSendingTurn = lastSendingTurn();
     int startTurn = peer.turnStartedBy(finding.at());
     IntStream turns =
-        Cause.NO_PREPARE.id().equals(finding.cause())
+        finding.hasCause(Cause.NO_PREPARE)
             ? IntStream.of(startTurn).filter(turn -> turn >= 0)
             : IntStream.range(lastSendingTurn + 1, peer.turnCount())
                 .map(i -> lastSendingTurn + peer.turnCount() - i)

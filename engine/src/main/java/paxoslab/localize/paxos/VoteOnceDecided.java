@@ -43,14 +43,14 @@ public final class VoteOnceDecided {
   private record Experiment(List<Request<?>> setup, ReplyProbe probe, String behaviour) {}
 
   private final Finding finding;
-  private final String rule;
+  private final FailedRun run;
   private final TraceEvent violatingEvent;
   private final TraceIndex index;
   private final PeerReplay peer;
 
   public VoteOnceDecided(FailedRun run) {
     this.finding = run.finding;
-    this.rule = run.rule;
+    this.run = run;
     this.violatingEvent = run.violatingEvent;
     this.index = run.index;
     this.peer = run.blamedNodeReplay();
@@ -78,7 +78,7 @@ public final class VoteOnceDecided {
     // A promise may omit an acceptance that was never stored. Then blame the accept handler's line.
     String acceptLine = lineOfLastReply(withChoose);
     boolean unstored =
-        rule.equals(Rules.PROMISE_HONEST.id())
+        run.isAbout(Rules.PROMISE_HONEST)
             && acceptLine != null
             && !acceptLine.equals(lineOfLastReply(experiment.setup()));
     return Optional.of(describe(decision, experiment, unstored ? acceptLine : finding.where()));
@@ -97,7 +97,7 @@ public final class VoteOnceDecided {
         .withNote(line, "votes differently once the decision is known")
         .marking(FailedRun.mergeEventIds(finding.marks(), decision.at()))
         .withAside(" (event %d)".formatted(decision.at()))
-        .because(Cause.VOTE_SWAYED.id());
+        .because(Cause.VOTE_SWAYED);
   }
 
   /** The first event that shows that the peer knows the decision. */
@@ -123,7 +123,7 @@ public final class VoteOnceDecided {
   private Optional<Experiment> experiment(Request<?> request, Object value) {
     int seq = Messages.seq(request);
     int n = Messages.ballot(request);
-    if (rule.equals(Rules.PROMISE_HONEST.id())) {
+    if (run.isAbout(Rules.PROMISE_HONEST)) {
       Predicate<Record> omitsAcceptance =
           reply -> reply instanceof PrepareReply p && p.ok() && p.na() < n;
       return Optional.of(
@@ -131,7 +131,7 @@ public final class VoteOnceDecided {
               List.of(new PrepareArgs(seq, n), new AcceptArgs(seq, n, value)),
               new ReplyProbe(new PrepareArgs(seq, n + 1), omitsAcceptance),
               "omits its accepted proposal from its promises"));
-    } else if (rule.equals(Rules.PROMISE_KEPT.id()) || rule.equals(Rules.PROMISE_RISES.id())) {
+    } else if (run.isAbout(Rules.PROMISE_KEPT) || run.isAbout(Rules.PROMISE_RISES)) {
       return Optional.of(
           new Experiment(
               List.of(new PrepareArgs(seq, n + 1), new AcceptArgs(seq, n + 1, value)),

@@ -72,7 +72,7 @@ public final class WrongConditionSearch {
    * ignore a choose message, which announces a decision.
    */
   public Optional<String> lineOfWrongReply() {
-    boolean isChoose = finding.rule().equals(Rules.CHOOSE_BELIEVED.id());
+    boolean isChoose = finding.violates(Rules.CHOOSE_BELIEVED);
     Predicate<List<Effect>> isCorrect = isChoose ? this::knowsTheDecision : this::rejectsForPromise;
     return violationTurn < 0
         ? Optional.empty()
@@ -202,7 +202,7 @@ public final class WrongConditionSearch {
     }
     return violatingEvent instanceof Send send
         && send.msg() instanceof AcceptArgs wrong
-        && finding.rule().equals(Rules.ONE_VALUE_PER_BALLOT.id())
+        && finding.violates(Rules.ONE_VALUE_PER_BALLOT)
         && acceptsWithSameBallot(wrong, effects).allMatch(accept -> accept.v().equals(wrong.v()));
   }
 
@@ -242,14 +242,13 @@ public final class WrongConditionSearch {
             : "%s It had received a rejection from %s (event %d); in a replay without that reply,"
                 + " it doesn't take this step.";
     // Drop any earlier guess that a vote for another request was counted; the replay disproves it.
-    String violationText =
-        Cause.MISCOUNTED.id().equals(finding.cause()) ? finding.symptom() : finding.text();
+    String violationText = finding.hasCause(Cause.MISCOUNTED) ? finding.symptom() : finding.text();
     // Replace the text. Diagrams omit the "aside", which is the event's number.
     return run.withProvedLine(line)
         .saying(template.formatted(violationText, acceptor, response.id()))
         .withAside(" (event %d)".formatted(response.id()))
         .lineRanAt(response.id())
-        .because(Cause.NO_COUNTED.id());
+        .because(Cause.NO_COUNTED);
   }
 
   /**
@@ -368,7 +367,7 @@ public final class WrongConditionSearch {
     return effects.stream()
         .filter(effect ->
             !(effect instanceof Effect.Fault fault
-                && fault.rule().equals(HostRules.EXCEPTION_ESCAPED.id())))
+                && fault.rule().equals(HostRules.EXCEPTION_ESCAPED)))
         .toList();
   }
 

@@ -103,7 +103,7 @@ public final class WrongDecisionSearch {
         .followedBy(
             "That would not have happened without %s's restart"
                 .formatted(run.index.name(status.peer())))
-        .because(Cause.RESTORED_WRONG.id());
+        .because(Cause.RESTORED_WRONG);
   }
 
   private static boolean endsWait(Stimulus stimulus) {

@@ -157,7 +157,7 @@ public final class WrongStoreResult {
         .at(finding.at(), done.from())
         .shownBy(
             finding.evidenceWith(Stream.of(done.id(), request.id())), Place.withoutMethod(line))
-        .because(Cause.WRITE_LEFT_OUT.id())
+        .because(Cause.WRITE_LEFT_OUT)
         .marking(List.of(done.id(), finding.at()))
         .withNote(line, ALLOWS_DONE);
   }

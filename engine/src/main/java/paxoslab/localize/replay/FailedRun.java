@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.rules.RuleEntry;
-import paxoslab.rules.Rules;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -26,7 +26,7 @@ public final class FailedRun {
   public final Finding finding;
 
   /** The violated rule, or for a missed deadline the rule whose violation caused it. */
-  public final String rule;
+  private final ViolatedRule rule;
 
   /** The event at which the violation appears. */
   public final TraceEvent violatingEvent;
@@ -52,11 +52,13 @@ public final class FailedRun {
     this.index = new TraceIndex(trace);
     this.finding = finding;
     this.rule =
-        Optional.ofNullable(finding.cause())
-            .flatMap(Rules::find)
-            .map(RuleEntry::id)
-            .orElse(finding.rule());
+        finding.causingRule().<ViolatedRule>map(ViolatedRule.BuiltIn::new).orElse(finding.rule());
     this.violatingEvent = index.event(finding.at()).orElseThrow();
+  }
+
+  /** True if the violated rule, or the one that caused a missed deadline, is this one. */
+  public boolean isAbout(RuleEntry builtIn) {
+    return rule.id().equals(builtIn.id());
   }
 
   /** Adds to a violation the line at which a mutation makes the test pass, if there is one. */

@@ -15,7 +15,7 @@ class AcceptorChecksTest {
   private final TraceBuilder run = TraceBuilder.peers(3).start(0, "a").start(2, "b");
 
   private Finding only(String rule) {
-    return run.findings().stream().filter(f -> f.rule().equals(rule)).findFirst().orElseThrow();
+    return run.findings().stream().filter(f -> f.ruleId().equals(rule)).findFirst().orElseThrow();
   }
 
   @Test

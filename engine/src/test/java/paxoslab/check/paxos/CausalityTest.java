@@ -31,7 +31,7 @@ class CausalityTest {
   }
 
   private String only() {
-    assertThat(findings()).hasSize(1).allMatch(f -> f.rule().equals("no-telepathy"));
+    assertThat(findings()).hasSize(1).allMatch(f -> f.ruleId().equals("no-telepathy"));
     return findings().get(0).text();
   }
 

@@ -12,7 +12,7 @@ class ForgettingChecksTest {
   private final TraceBuilder run = TraceBuilder.peers(3);
 
   private Finding only(String rule) {
-    return run.findings().stream().filter(f -> f.rule().equals(rule)).findFirst().orElseThrow();
+    return run.findings().stream().filter(f -> f.ruleId().equals(rule)).findFirst().orElseThrow();
   }
 
   @Test

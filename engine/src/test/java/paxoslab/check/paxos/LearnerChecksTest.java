@@ -18,7 +18,7 @@ class LearnerChecksTest {
   private final TraceBuilder run = TraceBuilder.peers(3).start(0, "a").start(2, "b");
 
   private Finding only(String rule) {
-    return run.findings().stream().filter(f -> f.rule().equals(rule)).findFirst().orElseThrow();
+    return run.findings().stream().filter(f -> f.ruleId().equals(rule)).findFirst().orElseThrow();
   }
 
   @Test
@@ -46,7 +46,7 @@ class LearnerChecksTest {
     assertThat(run.findings())
         .singleElement()
         .satisfies(finding -> {
-          assertThat(finding.rule()).isEqualTo("agreement");
+          assertThat(finding.ruleId()).isEqualTo("agreement");
           assertThat(finding.text())
               .isEqualTo(
                   "p0 reports \"b\" as chosen for instance 0, but p0 reported \"a\" before it"
@@ -82,7 +82,7 @@ class LearnerChecksTest {
         .endsWith("with \"b\": that changed when it handled accept 3 \"b\" from p0.");
     assertThat(overwritten.where()).isEqualTo("PaxosPeer.java:88");
     assertThat(overwritten.evidence()).contains(accepted);
-    assertThat(overwritten.cause()).isEqualTo(Cause.DECISION_OVERWRITTEN.id());
+    assertThat(overwritten.cause()).isEqualTo(Cause.DECISION_OVERWRITTEN);
   }
 
   @Test
@@ -96,7 +96,7 @@ class LearnerChecksTest {
         .endsWith(
             "a majority is 2 of 3. p0 had replied ok more than once (events %d and %d)."
                 .formatted(first, run.last() - 2));
-    assertThat(earned.cause()).isEqualTo(Cause.COUNTED_TWICE.id());
+    assertThat(earned.cause()).isEqualTo(Cause.COUNTED_TWICE);
     assertThat(earned.evidence()).containsExactly(first + 1, run.last() - 1, run.last());
   }
 
@@ -142,7 +142,7 @@ class LearnerChecksTest {
     Finding found = only("choose-earned");
     assertThat(found.text())
         .containsPattern("p2's ok at event \\d+ was the reply to prepare 3, not to accept");
-    assertThat(found.cause()).isEqualTo(Cause.MISCOUNTED.id());
+    assertThat(found.cause()).isEqualTo(Cause.MISCOUNTED);
   }
 
   @Test
@@ -153,7 +153,7 @@ class LearnerChecksTest {
     assertThat(found.text())
         .contains(
             "p2's promise, which reported \"b\", arrived after that accept was sent, at event");
-    assertThat(found.cause()).isEqualTo(Cause.LATE_PROMISE.id());
+    assertThat(found.cause()).isEqualTo(Cause.LATE_PROMISE);
   }
 
   @Test
@@ -176,7 +176,7 @@ class LearnerChecksTest {
     run.accept(0, 1, 6, "a").sendChoose(0, 2, "a");
     Finding found = run.findings().get(run.findings().size() - 1);
     assertThat(found.text()).contains("acceptances at different ballots can't be combined");
-    assertThat(found.cause()).isEqualTo(Cause.LEFT_OVER.id());
+    assertThat(found.cause()).isEqualTo(Cause.LEFT_OVER);
     assertThat(found.evidence()).hasSize(3);
   }
 

@@ -16,7 +16,7 @@ class ProposerChecksTest {
   private final TraceBuilder run = TraceBuilder.peers(3).start(0, "a").start(2, "b");
 
   private Finding only(String rule) {
-    return run.findings().stream().filter(f -> f.rule().equals(rule)).findFirst().orElseThrow();
+    return run.findings().stream().filter(f -> f.ruleId().equals(rule)).findFirst().orElseThrow();
   }
 
   @Test
@@ -82,7 +82,7 @@ class ProposerChecksTest {
     assertThat(finding.text())
         .endsWith(
             " It had prepared ballot 5; 4 is the accepted ballot that p1's promise reported.");
-    assertThat(finding.cause()).isEqualTo(Cause.ANOTHER_PREPARED.id());
+    assertThat(finding.cause()).isEqualTo(Cause.ANOTHER_PREPARED);
   }
 
   @Test
@@ -165,7 +165,7 @@ class ProposerChecksTest {
                 + " with ballot 3 (event "
                 + told
                 + ").");
-    assertThat(finding.cause()).isEqualTo(Cause.LEFT_OVER.id());
+    assertThat(finding.cause()).isEqualTo(Cause.LEFT_OVER);
     assertThat(finding.evidence()).contains(told);
   }
 
@@ -180,7 +180,7 @@ class ProposerChecksTest {
         .endsWith(
             "a majority is 2 of 3. p0 had replied ok more than once (events %d and %d)."
                 .formatted(first, run.last() - 2));
-    assertThat(finding.cause()).isEqualTo(Cause.COUNTED_TWICE.id());
+    assertThat(finding.cause()).isEqualTo(Cause.COUNTED_TWICE);
   }
 
   @Test
@@ -193,7 +193,7 @@ class ProposerChecksTest {
 
     Finding finding = only("one-value-per-ballot");
     assertThat(finding.text()).endsWith(" p0 still used ballot 3 after it had begun ballot 6.");
-    assertThat(finding.cause()).isEqualTo(Cause.SHARED_PROPOSAL.id());
+    assertThat(finding.cause()).isEqualTo(Cause.SHARED_PROPOSAL);
   }
 
   @Test

@@ -14,6 +14,7 @@ import paxoslab.diagnose.Heading;
 import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -46,7 +47,14 @@ class CrashExplainerTest {
             new TraceEvent.Kill(1, 0, 0),
             new TraceEvent.Restart(2, 0, 0, false));
     Finding finding =
-        new Finding("promise-honest", Severity.HARD, 3, 0, "s0 forgot", List.of(0), null);
+        new Finding(
+            ViolatedRule.withId("promise-honest"),
+            Severity.HARD,
+            3,
+            0,
+            "s0 forgot",
+            List.of(0),
+            null);
 
     assertThat(CrashExplainer.explain(finding, run, events)).isEqualTo(finding);
   }
@@ -69,7 +77,7 @@ class CrashExplainerTest {
             ("p1 deleted vote/0 from its disk, and crashed at event %d, losing its later write of"
                     + " vote/0.")
                 .formatted(write + 1));
-    assertThat(found.cause()).isEqualTo(Cause.DELETED_EARLY.id());
+    assertThat(found.cause()).isEqualTo(Cause.DELETED_EARLY);
   }
 
   @Test
@@ -96,7 +104,7 @@ class CrashExplainerTest {
     run.disk(1, DiskOp.DELETE, "vote/0", NONE).disk(1, DiskOp.WRITE, "vote/0", NONE);
     run.kill(1).restart(1).prepare(2, 1, 5);
 
-    assertThat(forgotten(run).cause()).isEqualTo(Cause.WRITTEN_WRONG.id());
+    assertThat(forgotten(run).cause()).isEqualTo(Cause.WRITTEN_WRONG);
   }
 
   /** The peer had not replied yet, but it must still save the ballot and the value atomically. */
@@ -119,7 +127,7 @@ class CrashExplainerTest {
                 + " p1 had crashed while it handled accept 3, after it wrote"
                 + " ballots/0 = \"record\".");
     assertThat(found.evidence()).contains(write);
-    assertThat(found.cause()).isEqualTo(Cause.HALF_WRITTEN.id());
+    assertThat(found.cause()).isEqualTo(Cause.HALF_WRITTEN);
     assertThat(ViolationHeadline.shortText(found, run.trace()))
         .isEqualTo("p1 reported a ballot without its value");
   }
@@ -220,7 +228,14 @@ class CrashExplainerTest {
     int passed = run.min(1, 9).last();
     Trace trace = run.kill(1).restart(1).tick(1).trace();
     Finding broken =
-        new Finding("promise-honest", Severity.HARD, run.last(), 1, "p1", List.of(reply), null);
+        new Finding(
+            ViolatedRule.withId("promise-honest"),
+            Severity.HARD,
+            run.last(),
+            1,
+            "p1",
+            List.of(reply),
+            null);
 
     assertThat(CrashExplainer.explain(broken, trace.header(), trace.events()).evidence())
         .contains(passed)
@@ -240,12 +255,19 @@ class CrashExplainerTest {
     int fell = run.kill(1).restart(1).min(1, 0).last();
     Trace trace = run.tick(1).trace();
     Finding broken =
-        new Finding("promise-honest", Severity.HARD, run.last(), 1, "p1", List.of(reply), null);
+        new Finding(
+            ViolatedRule.withId("promise-honest"),
+            Severity.HARD,
+            run.last(),
+            1,
+            "p1",
+            List.of(reply),
+            null);
 
     Finding found = CrashExplainer.explain(broken, trace.header(), trace.events());
 
     assertThat(found.evidence()).contains(write, deletion, rose, fell);
-    assertThat(found.cause()).isEqualTo(Cause.WRITTEN_WRONG.id());
+    assertThat(found.cause()).isEqualTo(Cause.WRITTEN_WRONG);
   }
 
   @Test
@@ -255,13 +277,15 @@ class CrashExplainerTest {
     int write = run.disk(1, DiskOp.WRITE, "done", other).last();
     run.kill(1).disk(1, DiskOp.LOST, "done", write).restart(1).prepare(2, 1, 5);
 
-    assertThat(forgotten(run).cause()).isEqualTo(Cause.UNWRITTEN.id());
+    assertThat(forgotten(run).cause()).isEqualTo(Cause.UNWRITTEN);
   }
 
   @Test
   void explanationGivesTheEventIdOfTheCrash() {
     TraceBuilder run = TraceBuilder.peers(3).updateDone(0, 1, 4);
-    Finding late = new Finding("min-progress", Severity.BOUND, 1, 1, "Late.", List.of(1), null);
+    Finding late =
+        new Finding(
+            ViolatedRule.withId("min-progress"), Severity.BOUND, 1, 1, "Late.", List.of(1), null);
     int crash = run.kill(1).last();
     Trace trace = run.restart(1).kill(1).restart(1).trace();
 
@@ -291,13 +315,13 @@ class CrashExplainerTest {
     Finding found = forgotten(run);
 
     assertThat(found.text()).contains("It had not written to its disk between");
-    assertThat(found.cause()).isEqualTo(Cause.UNWRITTEN.id());
+    assertThat(found.cause()).isEqualTo(Cause.UNWRITTEN);
   }
 
   @Test
   void requestThatFollowsTheRepliesToSavedWorkNeedsNoWriteOfItsOwn() {
     assertThat(afterAnnouncement(true).cause()).isNull();
-    assertThat(afterAnnouncement(false).cause()).isEqualTo(Cause.UNWRITTEN.id());
+    assertThat(afterAnnouncement(false).cause()).isEqualTo(Cause.UNWRITTEN);
   }
 
   /** A violation about a choose that p0 sent on p1's vote, before it crashed. */
@@ -310,13 +334,20 @@ class CrashExplainerTest {
     List<Integer> announced = List.of(run.last());
     Trace trace = run.kill(0).restart(0).tick(0).trace();
     Finding broken =
-        new Finding("agreement", Severity.HARD, run.last(), 0, "p0 disagrees.", announced, null);
+        new Finding(
+            ViolatedRule.withId("agreement"),
+            Severity.HARD,
+            run.last(),
+            0,
+            "p0 disagrees.",
+            announced,
+            null);
     return CrashExplainer.explain(broken, trace.header(), trace.events());
   }
 
   private static Finding forgotten(TraceBuilder run) {
     return run.findings().stream()
-        .filter(finding -> finding.rule().equals("promise-honest"))
+        .filter(finding -> finding.ruleId().equals("promise-honest"))
         .findFirst()
         .orElseThrow();
   }

@@ -37,7 +37,7 @@ class StoreChecksTest {
     assertThat(findings())
         .singleElement()
         .satisfies(finding -> {
-          assertThat(finding.rule()).isEqualTo("kv-once");
+          assertThat(finding.ruleId()).isEqualTo("kv-once");
           assertThat(finding.at()).isEqualTo(got);
           assertThat(finding.evidence()).contains(0, first, second, got);
           assertThat(finding.text())
@@ -86,7 +86,7 @@ class StoreChecksTest {
     call(C1, "get", 0, "k", null);
     done(C1, "get", 0, "new(a)");
 
-    assertThat(findings()).extracting(Finding::rule).doesNotContain("kv-linearizable");
+    assertThat(findings()).extracting(Finding::ruleId).doesNotContain("kv-linearizable");
     assertThat(once())
         .singleElement()
         .satisfies(finding -> {
@@ -112,7 +112,7 @@ class StoreChecksTest {
     call(C1, "get", 0, "k", null);
     done(C1, "get", 0, "(a)");
 
-    assertThat(findings()).extracting(Finding::rule).contains("kv-linearizable");
+    assertThat(findings()).extracting(Finding::ruleId).contains("kv-linearizable");
     assertThat(once()).isEmpty();
   }
 
@@ -165,7 +165,7 @@ class StoreChecksTest {
     call(C1, "get", 0, "k", null);
     done(C1, "get", 0, "old");
 
-    assertThat(findings()).extracting(Finding::rule).containsExactly("kv-linearizable");
+    assertThat(findings()).extracting(Finding::ruleId).containsExactly("kv-linearizable");
   }
 
   @Test
@@ -185,7 +185,7 @@ class StoreChecksTest {
 
   /** These runs have decisions without accepts, so ignore the violations of other rules. */
   private List<Finding> once() {
-    return findings().stream().filter(finding -> finding.rule().equals("kv-once")).toList();
+    return findings().stream().filter(finding -> finding.ruleId().equals("kv-once")).toList();
   }
 
   private static Value operation(String client, long number, String text) {
@@ -256,7 +256,7 @@ class StoreChecksTest {
     assertThat(findings())
         .singleElement()
         .satisfies(finding -> {
-          assertThat(finding.rule()).isEqualTo("kv-linearizable");
+          assertThat(finding.ruleId()).isEqualTo("kv-linearizable");
           assertThat(finding.at()).isEqualTo(got);
           assertThat(finding.peer()).isEqualTo(C1);
           assertThat(finding.where()).isEqualTo("KvServer.java:70");
@@ -295,7 +295,7 @@ class StoreChecksTest {
     call(C1, "get", 1, "k", null);
     done(C1, "get", 1, "");
 
-    assertThat(findings()).extracting(Finding::rule).containsExactly("kv-linearizable");
+    assertThat(findings()).extracting(Finding::ruleId).containsExactly("kv-linearizable");
   }
 
   @Test
@@ -339,7 +339,7 @@ class StoreChecksTest {
     call(C1, "get", 0, "k", null);
     done(C1, "get", 0, "(a)(a)");
 
-    assertThat(findings()).extracting(Finding::rule).containsExactly("kv-once");
+    assertThat(findings()).extracting(Finding::ruleId).containsExactly("kv-once");
   }
 
   @Test
@@ -377,7 +377,7 @@ class StoreChecksTest {
     assertThat(all(2))
         .singleElement()
         .satisfies(finding -> {
-          assertThat(finding.rule()).isEqualTo("kv-answered");
+          assertThat(finding.ruleId()).isEqualTo("kv-answered");
           assertThat(finding.at()).isEqualTo(end);
           assertThat(finding.evidence()).containsExactly(call, end);
           assertThat(finding.text())
@@ -444,7 +444,7 @@ class StoreChecksTest {
   }
 
   private List<Finding> findings(int clients) {
-    return all(clients).stream().filter(found -> !found.rule().equals("kv-answered")).toList();
+    return all(clients).stream().filter(found -> !found.ruleId().equals("kv-answered")).toList();
   }
 
   private List<Finding> all(int clients) {

@@ -19,6 +19,7 @@ import paxoslab.api.Request;
 import paxoslab.check.Checks;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Heading;
+import paxoslab.rules.ViolationCause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -284,11 +285,11 @@ class WrongReadExplainerTest {
   private void expect(String cause, String text, String where) {
     // These runs have decisions without accepts, so ignore the violations of other rules.
     assertThat(checked().findings())
-        .filteredOn(finding -> finding.rule().startsWith("kv-"))
+        .filteredOn(finding -> finding.ruleId().startsWith("kv-"))
         .singleElement()
         .satisfies(finding -> {
           assertThat(finding.text()).matches("(c\\d's )?get\\(k\\) returned .*").contains(text);
-          assertThat(finding.cause()).isEqualTo(cause);
+          assertThat(finding.cause()).isEqualTo(ViolationCause.withId(cause));
           assertThat(finding.where()).isEqualTo(where);
         });
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import paxoslab.host.PeerSource;
+import paxoslab.rules.HostRules;
 import paxoslab.sim.Rig;
 
 /** What tasks, callbacks and waits mean. */
@@ -336,7 +337,7 @@ class TasksTest {
     try (Rig rig = new Rig(1, code)) {
       rig.play();
 
-      assertThat(rig.world().fault().fault().rule()).isEqualTo("lock-held-while-waiting");
+      assertThat(rig.world().fault().fault().rule()).isEqualTo(HostRules.LOCK_HELD_WHILE_WAITING);
       assertThat(rig.world().fault().fault().where()).endsWith(PeerSource.here(code));
     }
   }

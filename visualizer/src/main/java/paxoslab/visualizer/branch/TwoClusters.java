@@ -156,7 +156,7 @@ public final class TwoClusters {
 
   private Optional<Finding> violationOfDisabledRule(Branch run) {
     return run.trace().findings().stream()
-        .filter(finding -> finding.rule().equals(rule.rule()))
+        .filter(finding -> finding.ruleId().equals(rule.rule()))
         .findFirst();
   }
 

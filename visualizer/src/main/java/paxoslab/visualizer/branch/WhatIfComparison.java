@@ -30,7 +30,7 @@ import paxoslab.visualizer.playback.state.Acceptors;
  */
 final class WhatIfComparison {
   /** The rules that a step of the test or a second run checks, and no invariant. */
-  private static final Set<String> CHECKED_BY_TEST =
+  private static final Set<RuleEntry> CHECKED_BY_TEST =
       Stream.of(
               Rules.LESSON,
               Rules.VALUES_RELEASED,
@@ -41,7 +41,6 @@ final class WhatIfComparison {
               HostRules.DETERMINISTIC,
               HostRules.SOLO_REPLAY,
               HostRules.PEER_PROCESS)
-          .map(RuleEntry::id)
           .collect(Collectors.toUnmodifiableSet());
 
   /** At most this many milestones are searched for one that depends on the changed message. */
@@ -109,7 +108,7 @@ final class WhatIfComparison {
   }
 
   static Optional<String> violatedRule(Timeline run) {
-    return run.trace().failure().map(Finding::rule);
+    return run.trace().failure().map(Finding::ruleId);
   }
 
   private static boolean hasNotes(Timeline run) {
@@ -120,7 +119,7 @@ final class WhatIfComparison {
   static boolean isUncheckedInBranch(Finding violation) {
     return violation.severity() == Severity.BOUND
         || violation.isStall()
-        || (violation.law() == null && CHECKED_BY_TEST.contains(violation.rule()));
+        || (!violation.isDeclared() && violation.violatesAny(CHECKED_BY_TEST));
   }
 
   /**

@@ -147,7 +147,7 @@ final class WhatIfWording {
   /** The location of the source line that is proved to cause the parent's violation. */
   private Optional<String> faultyLine(Finding parentViolation) {
     // No single line is to blame when peers report two different values.
-    boolean hasSingleCause = !parentViolation.rule().equals(Rules.AGREEMENT.id());
+    boolean hasSingleCause = !parentViolation.violates(Rules.AGREEMENT);
     return Blame.of(parentViolation, parent, code)
         .filter(line -> hasSingleCause && line.isCause())
         .map(Blame::location);

@@ -40,11 +40,11 @@ public record ViolationText(String headline, List<Section> sections) {
           .ifPresent(rule -> sections.add(new Section("Rule: " + rule.id(), rule.sentence())));
       Blame.of(failure, run, code).ifPresent(blame -> sections.add(sourceLineSection(blame, code)));
     }
-    String details = hints.redact(failure.rule(), text.reason());
+    String details = hints.redact(failure.ruleId(), text.reason());
     if (!details.isEmpty()) {
       sections.add(new Section("What happened", details));
     }
-    return new ViolationText(hints.redact(failure.rule(), text.verdict()), sections);
+    return new ViolationText(hints.redact(failure.ruleId(), text.verdict()), sections);
   }
 
   /**
@@ -52,7 +52,7 @@ public record ViolationText(String headline, List<Section> sections) {
    * a bug.
    */
   public static boolean isNotImplemented(Finding failure) {
-    return failure.rule().equals(HostRules.NOT_IMPLEMENTED.id());
+    return failure.violates(HostRules.NOT_IMPLEMENTED);
   }
 
   private static Section whatToWriteFirst(Timeline run) {

@@ -443,7 +443,7 @@ final class EventMarks extends DiagramPainter {
       // Except for an exception, what proves something there has nothing to do with the wait.
       boolean throwsThere =
           plan.focus()
-              .map(Finding::rule)
+              .map(Finding::ruleId)
               .filter(HostRules.EXCEPTION_ESCAPED.id()::equals)
               .isPresent();
       return evidence.contains(i) && !throwsThere ? "" : unanswered(i);

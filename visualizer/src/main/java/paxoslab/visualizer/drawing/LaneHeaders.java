@@ -231,9 +231,7 @@ final class LaneHeaders extends DiagramPainter {
     ForgettingTracker tracker = ForgettingTracker.of(timeline);
     double left = sketch.px(DiagramSizes.LEFT_MARGIN);
     Finding violation = shownViolation().filter(found -> found.peer() == lane).orElse(null);
-    if (violation != null
-        && violation.rule().equals(Rules.VALUES_RELEASED.id())
-        && curtain.isOpen()) {
+    if (violation != null && violation.violates(Rules.VALUES_RELEASED) && curtain.isOpen()) {
       drawDetail(left, "holds a value", boldFont(14), theme.violation());
     } else if (!plan.isReplay()) {
       drawDetail(left, tracker.describeStatus(index, lane), plainFont(14), theme.text());

@@ -562,7 +562,7 @@ record Plan(
   /** True for a send or write that succeeded, and is merely the last event before an exception. */
   boolean isBeforeThrow(int index) {
     return focus
-        .filter(found -> found.rule().equals(HostRules.EXCEPTION_ESCAPED.id()))
+        .filter(found -> found.violates(HostRules.EXCEPTION_ESCAPED))
         .filter(found -> found.at() == index && index >= 0)
         .filter(found -> found.peer() == timeline.lane(index))
         .map(found -> timeline.event(index))

@@ -137,7 +137,7 @@ record ExhibitRecorder(Path root) {
    */
   private static List<Finding> twoValuesFirst(List<Finding> findings) {
     return findings.stream()
-        .sorted(Comparator.comparing(finding -> !finding.rule().equals(Rules.ONE_CHOICE.id())))
+        .sorted(Comparator.comparing(finding -> !finding.violates(Rules.ONE_CHOICE)))
         .toList();
   }
 
@@ -148,7 +148,7 @@ record ExhibitRecorder(Path root) {
     Predicate<Finding> isRelevant =
         finding ->
             exhibit.hasSeededBug()
-                ? finding.rule().equals(exhibit.violatedRule())
+                ? finding.ruleId().equals(exhibit.violatedRule())
                 : exhibit.isPaxos();
     List<Finding> findings = trace.findings().stream().filter(isRelevant).toList();
     Header original = trace.header();

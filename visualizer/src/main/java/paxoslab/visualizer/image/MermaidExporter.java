@@ -63,7 +63,7 @@ record MermaidExporter(Timeline timeline) {
   }
 
   private String finding(Finding finding) {
-    return note(finding.peer(), "VIOLATION " + finding.rule() + ": " + finding.text());
+    return note(finding.peer(), "VIOLATION " + finding.ruleId() + ": " + finding.text());
   }
 
   /** A note over one lane, or over all lanes for -1. */

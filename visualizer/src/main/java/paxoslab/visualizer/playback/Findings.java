@@ -5,13 +5,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import paxoslab.rules.LabRules;
+import paxoslab.rules.RuleEntry;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 
 /** Picks a run's main violation, and classifies violations. A {@link Finding} is one violation. */
 public final class Findings {
-  private static final Set<String> WRONG_RESULT_RULES =
-      Set.of(LabRules.ONCE.id(), LabRules.LINEARIZABLE.id());
+  private static final Set<RuleEntry> WRONG_RESULT_RULES =
+      Set.of(LabRules.ONCE, LabRules.LINEARIZABLE);
 
   private Findings() {}
 
@@ -21,7 +22,7 @@ public final class Findings {
    */
   public static Optional<Finding> mainViolation(Trace trace) {
     Stream<Finding> wrongResults =
-        trace.findings().stream().filter(finding -> WRONG_RESULT_RULES.contains(finding.rule()));
+        trace.findings().stream().filter(finding -> finding.violatesAny(WRONG_RESULT_RULES));
     return wrongResults
         .findFirst()
         .or(trace::failure)
@@ -38,7 +39,7 @@ public final class Findings {
 
   /** False for a violation of a lab's own invariant, of progress, or of a test's expectation. */
   private static boolean isWrongResult(Finding finding) {
-    return finding.law() == null
+    return !finding.isDeclared()
         && finding.kind() != Finding.Kind.PROGRESS
         && finding.kind() != Finding.Kind.EXPECTATION;
   }
@@ -50,7 +51,7 @@ public final class Findings {
           case WRONG_ANSWER, REPEATED -> true;
           case PROGRESS, EXPECTATION -> false;
           // A violation inside a server is detected at whichever event comes last.
-          case OTHER -> finding.law() != null && finding.evidence().contains(index);
+          case OTHER -> finding.isDeclared() && finding.evidence().contains(index);
         };
     return concernsResult && run.eventOf(finding) == index;
   }
@@ -67,7 +68,7 @@ public final class Findings {
    * the step with the bug.
    */
   public static boolean suppliesProofSteps(Finding finding, Timeline run) {
-    return finding.law() != null
+    return finding.isDeclared()
         ? !finding.steps().isEmpty()
         : !run.isPaxos() && finding.blamed().isPresent();
   }

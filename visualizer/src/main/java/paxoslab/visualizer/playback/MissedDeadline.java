@@ -34,7 +34,7 @@ public final class MissedDeadline {
   public static Optional<String> finalWait(Timeline timeline) {
     long lastEventMicros = timeline.size() == 0 ? 0 : timeline.time(timeline.size() - 1);
     for (Finding finding : timeline.trace().findings()) {
-      if (Cause.LONG_SLEEP.id().equals(finding.cause()) && !finding.summary().brief().isEmpty()) {
+      if (finding.hasCause(Cause.LONG_SLEEP) && !finding.summary().brief().isEmpty()) {
         return Optional.of(finding.summary().brief());
       }
     }

@@ -216,7 +216,7 @@ class ByHandTest {
     WhatIf live = WhatIf.startManualRun(Runs.faulty("proposer-counts-lost-promises"), 3);
     Branch run = live.branchFrom(live.original(), LiveStep.start(0, 0, "x"));
     run = live.waitForNextEvent(run).orElseThrow();
-    assertThat(run.trace().failure().orElseThrow().rule()).isEqualTo("quorum-before-accept");
+    assertThat(run.trace().failure().orElseThrow().ruleId()).isEqualTo("quorum-before-accept");
     assertThat(waiting(run)).isEmpty();
   }
 

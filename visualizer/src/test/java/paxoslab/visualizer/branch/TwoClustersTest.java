@@ -58,7 +58,7 @@ class TwoClustersTest {
               : "");
     }
     assertThat(run.depth()).isEqualTo(rule.steps().size()).isLessThan(10);
-    assertThat(run.trace().failure().map(Finding::rule))
+    assertThat(run.trace().failure().map(Finding::ruleId))
         .as(descriptions.toString())
         .hasValueSatisfying(broken -> assertThat(broken).isIn("one-choice", "agreement"));
     assertThat(two.referenceRun(run).trace().findings()).isEmpty();
@@ -96,7 +96,7 @@ class TwoClustersTest {
     TraceWriter.write(file, run.trace());
     try (CarrierPool pool = new CarrierPool()) {
       var read = TraceReader.read(file).trace();
-      assertThat(read.findings()).extracting(Finding::rule).containsOnly(rule.rule());
+      assertThat(read.findings()).extracting(Finding::ruleId).containsOnly(rule.rule());
       assertThat(
               TraceDiff.first(
                   read,

@@ -156,7 +156,7 @@ final class ChecksPage {
     }
     Entry.Code code = (Entry.Code) example;
     Finding finding = Misbehaviour.of(code, pool);
-    if (!finding.rule().equals(entry.rule().id())) {
+    if (!finding.ruleId().equals(entry.rule().id())) {
       throw new AssertionError("%s: the code breaks %s".formatted(entry.rule().id(), finding));
     }
     return "\n```java\n%s```\n".formatted(code.java());

@@ -107,13 +107,13 @@ class ChecksPageTest {
     List<Finding> findings = Checks.run(run(entry).trace());
     Optional<Finding> first =
         findings.stream()
-            .filter(f -> f.severity() != Severity.ADVICE || f.rule().equals(entry.rule().id()))
+            .filter(f -> f.severity() != Severity.ADVICE || f.ruleId().equals(entry.rule().id()))
             .findFirst();
     if (run(entry).isToldByHand()) {
       assertThat(findings).as("nothing else is broken").isEmpty();
       assertThat(run(entry).breaking(entry.rule().id()).findings()).hasSize(1);
     } else {
-      assertThat(first.map(Finding::rule)).as("%s", findings).contains(entry.rule().id());
+      assertThat(first.map(Finding::ruleId)).as("%s", findings).contains(entry.rule().id());
     }
   }
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.api.PrepareArgs;
 import paxoslab.config.ProjectRoot;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -180,7 +181,9 @@ class DiagramTest {
 
   @Test
   void aRunWithoutEventsCanBeShownWhereSomebodyChoosesHowItGoesOn() {
-    Finding finding = new Finding("x", Severity.HARD, -1, 1, "No peer starts.", List.of(), null);
+    Finding finding =
+        new Finding(
+            ViolatedRule.withId("x"), Severity.HARD, -1, 1, "No peer starts.", List.of(), null);
     Header header = Samples.healthy().header();
     Timeline run = new Timeline(new Trace(header, List.of(), List.of(), List.of(finding)));
     DrawingOptions frame = new DrawingOptions(800, 400, Theme.DARK, 1);

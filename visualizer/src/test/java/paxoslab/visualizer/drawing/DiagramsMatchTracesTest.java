@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -138,7 +139,14 @@ class DiagramsMatchTracesTest {
     Trace trace = b.build();
     Finding failure = trace.findings().get(0);
     Finding warning =
-        new Finding("ballot-fresh", Severity.ADVICE, start, 0, "A warning.", List.of(start), null);
+        new Finding(
+            ViolatedRule.withId("ballot-fresh"),
+            Severity.ADVICE,
+            start,
+            0,
+            "A warning.",
+            List.of(start),
+            null);
     Timeline run =
         new Timeline(
             new Trace(trace.header(), List.of(), trace.events(), List.of(warning, failure)));

@@ -14,6 +14,7 @@ import paxoslab.api.GetArgs;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
@@ -314,7 +315,9 @@ class LabPictureTest {
             .orElseThrow();
     String text = "c0's operation 1, append(a, \"1\"), is still not complete after 30 s.";
     List<Integer> proof = List.of(refusal.id());
-    Finding waits = new Finding("progress", Severity.BOUND, refusal.id(), 9, text, proof, null);
+    Finding waits =
+        new Finding(
+            ViolatedRule.withId("progress"), Severity.BOUND, refusal.id(), 9, text, proof, null);
     Timeline run =
         new Timeline(new Trace(twice.header(), List.of(), twice.events(), List.of(waits)));
     assertThat(draw(run).marks(Mark.Line.class))

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -51,7 +52,7 @@ class LaneHeadersTest {
     String text = "p%d still holds the value of instance 0, though its min() is 1".formatted(peer);
     Finding kept =
         new Finding(
-            Rules.VALUES_RELEASED.id(),
+            ViolatedRule.withId(Rules.VALUES_RELEASED.id()),
             Severity.HARD,
             end,
             peer,
@@ -91,7 +92,14 @@ class LaneHeadersTest {
     Trace run = gallery("17-all-crash");
     String text = "instance 0 is still undecided after 5 s of virtual time: p0 gives up";
     Finding late =
-        new Finding(Rules.DECIDES_AFTER_HEAL.id(), Severity.BOUND, 57, 0, text, List.of(57), null);
+        new Finding(
+            ViolatedRule.withId(Rules.DECIDES_AFTER_HEAL.id()),
+            Severity.BOUND,
+            57,
+            0,
+            text,
+            List.of(57),
+            null);
     Timeline timeline =
         new Timeline(
             Samples.adapted(new Trace(run.header(), run.choices(), run.events(), List.of(late))));

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -88,7 +89,8 @@ class LeaderFramesTest {
     int leads = send(0, 1, "AcceptArgs", 3);
     promise(0, 1, 4);
     int stale = send(0, 1, "AcceptArgs", 3);
-    Timeline run = run(new Finding("any", Severity.HARD, stale, 0, "", List.of(), null));
+    Timeline run =
+        run(new Finding(ViolatedRule.withId("any"), Severity.HARD, stale, 0, "", List.of(), null));
 
     assertThat(Roles.of(run).leadershipStarts(run)).containsExactly(leads);
     assertThat(Roles.of(run).at(stale, 0).epoch()).isEqualTo(4);

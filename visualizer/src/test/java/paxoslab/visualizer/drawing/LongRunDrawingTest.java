@@ -10,6 +10,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -142,7 +143,8 @@ class LongRunDrawingTest {
   private Drawing proof(int at, Integer... evidence) {
     String text =
         "broken by event " + Stream.of(evidence).map(String::valueOf).collect(joining(", event "));
-    Finding finding = new Finding("x", Severity.HARD, at, 1, text, List.of(evidence), null);
+    Finding finding =
+        new Finding(ViolatedRule.withId("x"), Severity.HARD, at, 1, text, List.of(evidence), null);
     Trace trace =
         new Trace(run.trace().header(), List.of(), run.trace().events(), List.of(finding));
     return new Diagram(new Timeline(trace), MEASURE).draw(FRAME, at);

@@ -15,6 +15,7 @@ import paxoslab.lab.Labs;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Facts;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -126,7 +127,15 @@ class MarginsTest {
     int write = whole.where(TraceEvent.Disk.class::isInstance).nextSetBit(0);
     int cause = whole.event(write - 1).id();
     assertThat(whole.event(write).cause()).isEqualTo(cause);
-    Finding found = new Finding("max-law", Severity.HARD, cause, 0, "Wrong.", List.of(cause), null);
+    Finding found =
+        new Finding(
+            ViolatedRule.withId("max-law"),
+            Severity.HARD,
+            cause,
+            0,
+            "Wrong.",
+            List.of(cause),
+            null);
     Diagram diagram =
         diagram(new Timeline(new Trace(trace.header(), List.of(), trace.events(), List.of(found))));
 

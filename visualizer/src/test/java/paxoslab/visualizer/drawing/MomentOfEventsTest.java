@@ -13,6 +13,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -104,7 +105,7 @@ class MomentOfEventsTest {
     TraceEvent arrives = run.event(last);
     Finding thrown =
         new Finding(
-            HostRules.EXCEPTION_ESCAPED.id(),
+            ViolatedRule.withId(HostRules.EXCEPTION_ESCAPED.id()),
             Severity.HARD,
             arrives.id(),
             arrives.peer(),

@@ -93,7 +93,7 @@ class GalleryRunsTest {
             .findFirst()
             .orElseThrow();
     Branch branch = whatIf.branchFrom(original, lost);
-    assertThat(branch.trace().failure().orElseThrow().rule()).isEqualTo("one-choice");
+    assertThat(branch.trace().failure().orElseThrow().ruleId()).isEqualTo("one-choice");
     assertThat(WhatIfOutcome.of(branch, original.timeline(), RunSources.NONE).heading())
         .endsWith("two values were chosen all the same");
   }

@@ -91,7 +91,7 @@ class GalleryTest {
   @Test
   void onlyBuggyExhibitsViolateARule() {
     recorded.forEach((exhibit, trace) -> {
-      List<String> rules = trace.findings().stream().map(Finding::rule).toList();
+      List<String> rules = trace.findings().stream().map(Finding::ruleId).toList();
       if (exhibit.hasSeededBug()) {
         assertThat(rules).as(exhibit.name()).containsExactly(exhibit.violatedRule());
       } else {

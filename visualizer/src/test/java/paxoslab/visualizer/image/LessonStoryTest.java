@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.visualizer.playback.Timeline;
@@ -24,7 +25,8 @@ class LessonStoryTest {
     Labs.tryLoad("raft", root);
     Trace run = TraceFile.open(root.resolve("labs/raft/gallery/forgotten-vote.jsonl")).trace();
     int last = run.events().get(run.events().size() - 1).id();
-    Finding finding = new Finding("lesson", Severity.HARD, last, -1, text, List.of(), null);
+    Finding finding =
+        new Finding(ViolatedRule.withId("lesson"), Severity.HARD, last, -1, text, List.of(), null);
     return new Trace(run.header(), run.choices(), run.events(), List.of(finding));
   }
 

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -97,7 +98,9 @@ class ReplayPageTest {
   void aPlaceholderInStudentTextIsNotReplaced() throws IOException {
     String text = "@PAGE@ and @INKS@";
     List<Finding> findings =
-        List.of(new Finding("promise-kept", Severity.HARD, 0, 0, text, List.of(), null));
+        List.of(
+            new Finding(
+                ViolatedRule.withId("promise-kept"), Severity.HARD, 0, 0, text, List.of(), null));
 
     assertThat(page(new Trace(run.header(), List.of(), run.events(), findings))).contains(text);
   }

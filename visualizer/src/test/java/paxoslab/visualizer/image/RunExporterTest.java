@@ -22,6 +22,7 @@ import org.w3c.dom.Element;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -199,7 +200,14 @@ class RunExporterTest {
   private static Timeline found(String text, Integer... evidence) {
     Trace run = LongSample.of(10_000);
     Finding finding =
-        new Finding("promise-kept", Severity.HARD, 6_000, 1, text, List.of(evidence), null);
+        new Finding(
+            ViolatedRule.withId("promise-kept"),
+            Severity.HARD,
+            6_000,
+            1,
+            text,
+            List.of(evidence),
+            null);
     return new Timeline(new Trace(run.header(), List.of(), run.events(), List.of(finding)));
   }
 

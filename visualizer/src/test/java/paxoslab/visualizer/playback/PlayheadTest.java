@@ -38,7 +38,8 @@ class PlayheadTest {
     playhead.toFinding(false);
     assertThat(playhead.index()).isZero();
     playhead.toFinding(true);
-    assertThat(Evidence.latestViolation(run, playhead.index()).map(f -> f.rule())).contains("one");
+    assertThat(Evidence.latestViolation(run, playhead.index()).map(f -> f.ruleId()))
+        .contains("one");
     playhead.toFinding(true);
     assertThat(playhead.index()).isEqualTo(4);
     playhead.toFinding(true);

@@ -17,6 +17,7 @@ import paxoslab.api.SeqArgs;
 import paxoslab.api.SeqReply;
 import paxoslab.check.Checks;
 import paxoslab.rules.RuleEntry;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -77,7 +78,9 @@ public final class HandRun {
   /** What no check of traces finds is found at the last event. */
   public HandRun found(RuleEntry rule, int peer, String text, List<Integer> evidence) {
     int last = events.build().events().size() - 1;
-    found.add(new Finding(rule.id(), rule.severity(), last, peer, text, evidence, null));
+    found.add(
+        new Finding(
+            ViolatedRule.withId(rule.id()), rule.severity(), last, peer, text, evidence, null));
     return this;
   }
 
@@ -223,7 +226,7 @@ public final class HandRun {
     Trace run = trace();
     List<Finding> first =
         Stream.concat(found.stream(), Checks.run(run).stream())
-            .filter(f -> f.rule().equals(rule))
+            .filter(f -> f.ruleId().equals(rule))
             .limit(1)
             .toList();
     return new Trace(run.header(), run.choices(), run.events(), first);

@@ -18,6 +18,7 @@ import paxoslab.api.PrepareReply;
 import paxoslab.api.Request;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
@@ -86,7 +87,15 @@ public final class LongRun {
     int middle = events / 2;
     List<Integer> evidence = List.of(Math.max(0, middle - 40), Math.max(0, middle - 7), middle);
     String text = "made up, so that a long run has a finding.";
-    sink.finding(new Finding(Rules.AGREEMENT.id(), Severity.HARD, middle, 0, text, evidence, null));
+    sink.finding(
+        new Finding(
+            ViolatedRule.withId(Rules.AGREEMENT.id()),
+            Severity.HARD,
+            middle,
+            0,
+            text,
+            evidence,
+            null));
   }
 
   private void at(long delay, Runnable action) {

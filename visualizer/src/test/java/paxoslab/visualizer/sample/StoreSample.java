@@ -120,7 +120,7 @@ public final class StoreSample {
     reads(b, 4, 1, 1, "ab");
     Trace run = b.build();
     List<Finding> stale =
-        Checks.run(run).stream().filter(f -> f.rule().equals("kv-linearizable")).toList();
+        Checks.run(run).stream().filter(f -> f.ruleId().equals("kv-linearizable")).toList();
     return new Trace(run.header(), run.choices(), run.events(), stale);
   }
 

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.api.Request;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -182,7 +183,7 @@ public final class TraceBuilder {
       String rule, int at, int peer, String text, List<Integer> evidence, Finding.Step... steps) {
     findings.add(
         new Finding(
-                rule,
+                ViolatedRule.withId(rule),
                 Severity.HARD,
                 at,
                 peer,

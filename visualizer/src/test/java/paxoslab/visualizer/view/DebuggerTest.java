@@ -26,6 +26,7 @@ import paxoslab.debug.DebugException;
 import paxoslab.debug.DebugNotice;
 import paxoslab.diagnose.Hints;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -189,7 +190,9 @@ class DebuggerTest {
   void aStalledRunEndsOnTheWaitingTasksAndTheNodeThatFailed() throws Exception {
     int end = PAXOS.events().size() - 1;
     int stalled = PAXOS.events().get(end).peer() == 1 ? 2 : 1;
-    Finding late = new Finding("progress", Severity.BOUND, 0, stalled, "late", List.of(0), null);
+    Finding late =
+        new Finding(
+            ViolatedRule.withId("progress"), Severity.BOUND, 0, stalled, "late", List.of(0), null);
     debug(new Trace(PAXOS.header(), PAXOS.choices(), PAXOS.events(), List.of(late)), end);
     Toolkit.await(
         pane,
@@ -201,7 +204,14 @@ class DebuggerTest {
 
   private static Trace failing(Trace run, String rule, TraceEvent at) {
     Finding finding =
-        new Finding(rule, Severity.HARD, at.id(), at.peer(), "wrong", List.of(at.id()), at.at());
+        new Finding(
+            ViolatedRule.withId(rule),
+            Severity.HARD,
+            at.id(),
+            at.peer(),
+            "wrong",
+            List.of(at.id()),
+            at.at());
     return new Trace(run.header(), run.choices(), run.events(), List.of(finding));
   }
 

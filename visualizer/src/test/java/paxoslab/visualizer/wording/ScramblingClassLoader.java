@@ -12,7 +12,6 @@ import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.commons.Remapper;
-import paxoslab.trace.Trace;
 
 /**
  * Loads the project's classes again, with other letters in their sentences. Each string constant of
@@ -44,10 +43,6 @@ final class ScramblingClassLoader extends ClassLoader {
   static String scramble(String text, int seed) {
     if (!text.contains(" ") || TEMPLATES.contains(text)) {
       return text;
-    }
-    // In a trace, only this prefix marks a note about what the test itself did.
-    if (text.startsWith(Trace.PLAYS)) {
-      return Trace.PLAYS + scramble(text.substring(Trace.PLAYS.length()), seed);
     }
     Random random = new Random(31L * seed + text.hashCode());
     return WORD.matcher(text)

@@ -58,7 +58,7 @@ public record LectureCode(
         run.header().with("Live cluster: " + title, headerParams),
         run.choices(),
         run.events(),
-        run.findings().stream().filter(finding -> !tolerated.contains(finding.rule())).toList());
+        run.findings().stream().filter(finding -> !tolerated.contains(finding.ruleId())).toList());
   }
 
   /** The debugger for a result of {@link #run}. */

@@ -63,7 +63,7 @@ public final class Proposers {
   Proposers(Timeline run) {
     this.run = run;
     for (Finding finding : run.trace().findings()) {
-      if (run.has(finding.at()) && finding.rule().equals(Rules.VALUE_ADOPTED.id())) {
+      if (run.has(finding.at()) && finding.violates(Rules.VALUE_ADOPTED)) {
         wrongValues.add(ballotAt(finding.at()));
       }
     }

@@ -26,7 +26,7 @@ public final class FindingCaptions {
    * expectation, this is the test's title.
    */
   public static String rule(Finding finding, Trace trace) {
-    String title = finding.rule().equals(Rules.LESSON.id()) ? trace.header().title() : "";
+    String title = finding.violates(Rules.LESSON) ? trace.header().title() : "";
     var rule = finding.ruleInWords(StoreChecks.hasClients(trace.header())).orElse(null);
     if (rule == null) {
       return "";

@@ -110,7 +110,7 @@ public sealed interface ProofPoint {
   /** The caption of a step. A step that chooses a value names the members of the majority. */
   private static String caption(
       int index, @Nullable String suppliedCaption, Finding finding, Timeline run) {
-    if (finding.rule().equals(Rules.ONE_CHOICE.id())
+    if (finding.violates(Rules.ONE_CHOICE)
         && LectureStops.noteExplaining(finding, run).isEmpty()
         && Votes.of(run).choosers(index).isPresent()
         && run.matter().requestMessage(index) instanceof AcceptArgs accept) {

@@ -79,7 +79,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
    */
   private TreeMap<Integer, String> defaultCaptions(String reason) {
     // Don't blame a missing event on the node that happened to act last.
-    boolean isTestAssertion = finding.rule().equals(Rules.LESSON.id());
+    boolean isTestAssertion = finding.violates(Rules.LESSON);
     boolean testExpectedEvent = isTestAssertion || finding.isStall();
     boolean eventIsMissing =
         isLivenessViolation(finding) || (testExpectedEvent && finding.evidence().isEmpty());
@@ -200,8 +200,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
         .filter(event -> event.at() != null && event.at().equals(finding.where()))
         .reduce((earlier, later) -> later)
         .ifPresent(blamed -> ids.add(blamed.id()));
-    if (finding.rule().equals(LabRules.ONCE.id())
-        && finding.evidence().size() <= 2 * MAX_FULL_EVIDENCE) {
+    if (finding.violates(LabRules.ONCE) && finding.evidence().size() <= 2 * MAX_FULL_EVIDENCE) {
       // For an operation that was executed twice, the replies show each execution.
       RunIndex.eventsOfType(proof, TraceEvent.Reply.class).forEach(reply -> ids.add(reply.id()));
     }

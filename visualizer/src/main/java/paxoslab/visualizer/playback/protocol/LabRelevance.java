@@ -84,7 +84,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
   /** The lost messages to or from the server that violated an invariant, since the proof began. */
   private List<Arrow> lostDuringProof(Finding finding) {
     int first = finding.marks().stream().min(Integer::compare).orElse(-1);
-    if (finding.law() == null || first < 0) {
+    if (!finding.isDeclared() || first < 0) {
       return List.of();
     }
     List<Arrow> lost =

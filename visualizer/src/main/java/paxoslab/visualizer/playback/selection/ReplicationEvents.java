@@ -65,7 +65,7 @@ record ReplicationEvents(Timeline timeline) {
     int last = 0;
     for (Finding finding : timeline.trace().findings()) {
       int at = timeline.eventOf(finding);
-      boolean isTestExpectation = finding.rule().equals(Rules.LESSON.id());
+      boolean isTestExpectation = finding.violates(Rules.LESSON);
       List<String> entries = isTestExpectation ? arguments(at) : finding.facts().values();
       if (focusEvents.contains(at) && !entries.isEmpty()) {
         namedEntries.addAll(entries);

@@ -66,7 +66,7 @@ public record Blame(
             line.line());
     boolean exact =
         finding.blamed().map(Finding.Step::line).isPresent()
-            || Cause.WRITTEN_LATE.id().equals(finding.cause());
+            || finding.hasCause(Cause.WRITTEN_LATE);
     return isProvedCause || changed || exact ? singleLine : singleLine.widen(finding, run, code);
   }
 

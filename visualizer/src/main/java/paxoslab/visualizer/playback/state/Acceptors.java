@@ -237,22 +237,21 @@ public final class Acceptors {
     boolean hasLostState =
         timeline.trace().findings().stream()
             .anyMatch(finding ->
-                finding.peer() == promise.acceptor()
-                    && Cause.STATE_LOST.id().equals(finding.cause()));
+                finding.peer() == promise.acceptor() && finding.hasCause(Cause.STATE_LOST));
     return hides && !hasLostState ? before : before.accepted(report.na(), report.va());
   }
 
   /** True for a promise that doesn't report what its peer has accepted. */
   public static boolean isDishonest(TraceEvent promise, Timeline timeline) {
     return timeline.trace().findings().stream()
-        .anyMatch(f -> f.at() == promise.id() && f.rule().equals(Rules.PROMISE_HONEST.id()));
+        .anyMatch(f -> f.at() == promise.id() && f.violates(Rules.PROMISE_HONEST));
   }
 
   /** True for the step at which a peer lost what it had accepted: the cause of a later mistake. */
   public static boolean isLoss(TraceEvent promise, Timeline timeline) {
     return timeline.trace().findings().stream()
-        .filter(f -> Cause.STATE_LOST.id().equals(f.cause()) && f.at() != promise.id())
-        .filter(f -> f.rule().equals(Rules.PROMISE_HONEST.id()))
+        .filter(f -> f.hasCause(Cause.STATE_LOST) && f.at() != promise.id())
+        .filter(f -> f.violates(Rules.PROMISE_HONEST))
         .anyMatch(f -> f.marks().size() > 2 && f.marks().get(1) == promise.id());
   }
 }

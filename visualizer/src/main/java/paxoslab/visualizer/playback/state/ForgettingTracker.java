@@ -28,7 +28,7 @@ import paxoslab.visualizer.playback.Timeline;
  * number.
  */
 public final class ForgettingTracker {
-  private static final Set<String> FORGETTING_RULES =
+  private static final Set<RuleEntry> FORGETTING_RULES =
       Stream.of(
               Rules.MIN_BOUND,
               Rules.MIN_MONOTONE,
@@ -37,7 +37,6 @@ public final class ForgettingTracker {
               Rules.FORGOTTEN_STAYS,
               Rules.SENDS_FORGOTTEN,
               Rules.VALUES_RELEASED)
-          .map(RuleEntry::id)
           .collect(Collectors.toSet());
 
   /** Means that min() hasn't been called. It isn't -1, because a buggy peer may return that. */
@@ -124,8 +123,8 @@ public final class ForgettingTracker {
   }
 
   private boolean concernsForgetting(Finding violation) {
-    return FORGETTING_RULES.contains(violation.rule())
-        || (violation.rule().equals(HostRules.TASK_LEAK.id())
+    return violation.violatesAny(FORGETTING_RULES)
+        || (violation.violates(HostRules.TASK_LEAK)
             && violation.evidence().stream()
                 .anyMatch(index -> timeline.has(index) && isCallOfDone(timeline.event(index))));
   }

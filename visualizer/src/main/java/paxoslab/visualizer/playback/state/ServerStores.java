@@ -41,8 +41,7 @@ public final class ServerStores {
     this.timeline = timeline;
     for (Finding finding : timeline.trace().findings()) {
       Operations.of(timeline).all().stream()
-          .filter(
-              operation -> finding.rule().equals(StoreRules.KV_ONCE.id()) && !operation.isRead())
+          .filter(operation -> finding.violates(StoreRules.KV_ONCE) && !operation.isRead())
           .filter(operation -> finding.evidence().contains(operation.call()))
           .forEach(repeatedWrites::add);
     }

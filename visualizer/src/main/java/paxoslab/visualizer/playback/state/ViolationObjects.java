@@ -30,9 +30,9 @@ record ViolationObjects(String main, List<String> all, Set<TimelineOperation> op
 
   /** False if the violation is in the Paxos layer below the lab's servers. */
   static boolean areKnown(Timeline timeline) {
-    List<String> serviceRules = LabRules.commonRules().stream().map(rule -> rule.id()).toList();
+
     return Findings.mainViolation(timeline.trace()).stream()
-        .allMatch(finding -> finding.law() != null || serviceRules.contains(finding.rule()));
+        .allMatch(finding -> finding.isDeclared() || finding.violatesAny(LabRules.commonRules()));
   }
 
   /**

@@ -44,7 +44,7 @@ public record WrongValue(
     boolean hasRepeatedWrite = history.effects().stream().anyMatch(ShardHistory.Effect::isRepeat);
     if (event instanceof TraceEvent.Return result
         && finding != null
-        && !(hasRepeatedWrite && finding.rule().equals(LabRules.ONCE.id()))
+        && !(hasRepeatedWrite && finding.violates(LabRules.ONCE))
         && Findings.blamesResult(finding, result.id(), run)
         && result.value() instanceof Value.Text returned) {
       return run.run()

@@ -261,12 +261,12 @@ class LiveClusterTest {
 
     Trace trace = room.saved();
     Finding failure = trace.failure().orElseThrow();
-    assertThat(texts(room)).anyMatch(text -> text.contains(failure.rule()));
+    assertThat(texts(room)).anyMatch(text -> text.contains(failure.ruleId()));
 
     String line = failure.origin().source();
     RunSources own = new RunSources(Map.of("RaftServer.java", List.of()), false, false);
     RunSources staffs = new RunSources(own.files(), false, true);
-    assertThat(shown(room, own, Hints.RULE)).contains(failure.rule(), "RaftServer", line);
+    assertThat(shown(room, own, Hints.RULE)).contains(failure.ruleId(), "RaftServer", line);
     assertThat(shown(room, staffs, Hints.FULL)).doesNotContain(line);
     assertThat(shown(room, own, Hints.NONE)).doesNotContain("Rule", "RaftServer", line);
     Files.createDirectories(directory.resolve("labs"));

@@ -113,7 +113,7 @@ class ReenactmentTest {
     return run.trace()
         .failure()
         .filter(failure -> run.eventOf(failure) <= index)
-        .map(Finding::rule);
+        .map(Finding::ruleId);
   }
 
   @Test

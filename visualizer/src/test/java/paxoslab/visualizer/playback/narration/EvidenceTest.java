@@ -17,6 +17,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -61,7 +62,8 @@ class EvidenceTest {
   void aFailedExpectationBlamesNoNodeAndUsesTheTestTitleAsItsRule() {
     Trace run = run("", null).trace();
     String text = "no leader was elected within 5 s: no server has started an election";
-    Finding missed = new Finding("lesson", Severity.HARD, ANSWER, 1, text, List.of(), null);
+    Finding missed =
+        new Finding(ViolatedRule.withId("lesson"), Severity.HARD, ANSWER, 1, text, List.of(), null);
     Trace failed = new Trace(run.header(), List.of(), run.events(), List.of(missed));
     assertThat(evidence(new Timeline(failed)).numbers().values()).containsOnly(0);
     assertThat(FindingCaptions.rule(missed, failed))
@@ -72,7 +74,14 @@ class EvidenceTest {
   void aMissedDeadlineDoesNotBlameTheNodeThatActedLast() {
     Trace run = run("", null).trace();
     Finding late =
-        new Finding("decides-after-heal", Severity.BOUND, ANSWER, -1, "late", List.of(), null);
+        new Finding(
+            ViolatedRule.withId("decides-after-heal"),
+            Severity.BOUND,
+            ANSWER,
+            -1,
+            "late",
+            List.of(),
+            null);
     late = late.with(late.facts().withWaited(30_000_000));
     Trace failed = new Trace(run.header(), List.of(), run.events(), List.of(late));
     assertThat(evidence(new Timeline(failed)).numbers().getOrDefault(ANSWER, 0)).isZero();
@@ -110,7 +119,8 @@ class EvidenceTest {
         "c0's operation 2, swap(\"a\", \"b\"), is still not complete after 30 s of virtual time:"
             + " c0's swap and c1's swap keep being refused; they may wait for each other";
     List<Integer> both = List.of(asked, answered);
-    Finding finding = new Finding("progress", Severity.BOUND, answered, 9, text, both, null);
+    Finding finding =
+        new Finding(ViolatedRule.withId("progress"), Severity.BOUND, answered, 9, text, both, null);
     Evidence proof = Evidence.of(finding, new Timeline(trace));
     assertThat(proof.captions().get(1)).isEqualTo("c0 calls swap(a, b)");
     assertThat(proof.captions().get(0)).endsWith("they may wait for each other");

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.solution.SolutionName;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -17,7 +18,13 @@ class BlameTest {
   private static final String FIXED = "return yes > size / 2;";
   private static final Finding DETECTED =
       new Finding(
-          "quorum-before-accept", Severity.HARD, 0, 0, "Too few.", List.of(), "Group.java:2");
+          ViolatedRule.withId("quorum-before-accept"),
+          Severity.HARD,
+          0,
+          0,
+          "Too few.",
+          List.of(),
+          "Group.java:2");
 
   private static RunSources code(String line, boolean changed) {
     return new RunSources(

@@ -54,7 +54,7 @@ class DemoRunTest {
         grader.grade(List.of(test), GradingListener.SILENT).results().get(0).told().orElseThrow();
 
     Finding violation = run.failure().orElseThrow();
-    assertThat(violation.rule()).isEqualTo(Rules.VALUE_ADOPTED.id());
+    assertThat(violation.ruleId()).isEqualTo(Rules.VALUE_ADOPTED.id());
     assertThat(run.events())
         .anyMatch(event ->
             event instanceof TraceEvent.StatusIs status

@@ -152,10 +152,7 @@ class AcceptorsTest {
     builder.finding("promise-honest", promise, 1, "p1 reported nothing.", List.of());
     Trace run = builder.build();
     Finding lost =
-        run.findings()
-            .get(0)
-            .because(Cause.STATE_LOST.id())
-            .marking(List.of(accepted, loses, promise));
+        run.findings().get(0).because(Cause.STATE_LOST).marking(List.of(accepted, loses, promise));
     Acceptors acceptors =
         Acceptors.of(
             new Timeline(new Trace(run.header(), run.choices(), run.events(), List.of(lost))));
@@ -173,10 +170,7 @@ class AcceptorsTest {
     builder.finding("promise-kept", breaks, 1, "p1 broke its promise.", List.of());
     Trace run = builder.build();
     Finding lost =
-        run.findings()
-            .get(0)
-            .because(Cause.STATE_LOST.id())
-            .marking(List.of(accepted, loses, breaks));
+        run.findings().get(0).because(Cause.STATE_LOST).marking(List.of(accepted, loses, breaks));
     Timeline timeline =
         new Timeline(new Trace(run.header(), List.of(), run.events(), List.of(lost)));
 
@@ -189,7 +183,7 @@ class AcceptorsTest {
     int promise = answer(new PrepareArgs(0, 8), new PrepareReply(true, 8, -1, null));
     builder.finding("promise-honest", promise, 1, "p1 reported nothing.", List.of());
     Trace run = builder.build();
-    Finding lost = run.findings().get(0).because(Cause.STATE_LOST.id());
+    Finding lost = run.findings().get(0).because(Cause.STATE_LOST);
     Trace forgets = new Trace(run.header(), run.choices(), run.events(), List.of(lost));
 
     assertThat(Acceptors.of(new Timeline(run)).at(promise, 0, 1).va()).isEqualTo(X);

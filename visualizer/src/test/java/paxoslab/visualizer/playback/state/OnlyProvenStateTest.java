@@ -16,6 +16,7 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -241,7 +242,8 @@ class OnlyProvenStateTest {
     Timeline run = recorded("counter/gallery/01-one-client");
     TimelineOperation last = Operations.of(run).all().get(1);
     int at = last.result();
-    Finding inside = new Finding("save-restore", Severity.HARD, at, 0, "", List.of(), null);
+    Finding inside =
+        new Finding(ViolatedRule.withId("save-restore"), Severity.HARD, at, 0, "", List.of(), null);
     Finding wrong = Finding.of(LabRules.LINEARIZABLE, "").at(at, last.client());
     assertThat(last.isWrong(until(run, last.result(), inside))).isFalse();
     assertThat(last.isWrong(until(run, last.result(), wrong))).isTrue();

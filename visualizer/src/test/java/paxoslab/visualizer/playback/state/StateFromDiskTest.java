@@ -14,6 +14,7 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.Severity;
+import paxoslab.rules.ViolatedRule;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.SolutionCompiler;
@@ -37,7 +38,14 @@ class StateFromDiskTest {
     TraceEvent last = events.get(events.size() - 1);
     String rule = HostRules.EXCEPTION_ESCAPED.id();
     Finding thrown =
-        new Finding(rule, Severity.HARD, last.id(), last.peer(), "Thrown.", List.of(), null);
+        new Finding(
+            ViolatedRule.withId(rule),
+            Severity.HARD,
+            last.id(),
+            last.peer(),
+            "Thrown.",
+            List.of(),
+            null);
     return new Timeline(new Trace(run.trace().header(), List.of(), events, List.of(thrown)));
   }
 
