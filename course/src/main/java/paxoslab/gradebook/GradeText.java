@@ -16,6 +16,7 @@ import paxoslab.diagnose.Hints;
 import paxoslab.report.CodeLines;
 import paxoslab.report.NotedViolation;
 import paxoslab.report.ScoredBug;
+import paxoslab.wire.Location;
 
 /**
  * Builds the sentences that several export formats share. A {@link PartResult} is the result of one
@@ -84,7 +85,7 @@ final class GradeText {
     StringBuilder out = new StringBuilder(result.headline()).append('\n');
     int number = 1;
     for (GradedBug bug : result.bugs()) {
-      String location = bug.line(hints);
+      String location = bug.line(hints).map(Location::toString).orElse("");
       out.append("\n%-3d%s\n".formatted(number++, bug.failure().text()));
       out.append("   ").append(location.isEmpty() ? "" : location + ", ");
       out.append(bug.cost()).append('\n');
@@ -127,7 +128,7 @@ final class GradeText {
       return part.passed() ? "" : "not run";
     }
     return CodeLines.appendLocation(
-        hints.redact(failure.rule(), failure.text()), failure.where(), hints);
+        hints.redact(failure.rule(), failure.text()), failure.location(), hints);
   }
 
   /** Like {@link #failureSummary}, followed by the full report if this part has it. */

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import paxoslab.course.results.GradeResult.Measure;
 import paxoslab.course.results.GradeResult.PartFailure;
 import paxoslab.course.results.GradeResult.PartResult;
@@ -24,6 +25,7 @@ import paxoslab.course.scores.Grade;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.ResultsFile;
 import paxoslab.util.Phrases;
+import paxoslab.wire.Location;
 import paxoslab.wire.Place;
 
 /**
@@ -271,7 +273,7 @@ record PlatformResults(CourseRubric rubric, Audience students) {
         part.wasRun() ? GradeText.failureDetails(part, rubric.hints()) : submissionNotes(grade);
     test.addProperty("message", part.passed() ? null : message);
     test.addProperty("test_code", "./lab test --only " + part.lesson());
-    Optional<Place> place = Place.parse(permittedLocation(part));
+    Optional<Place> place = Place.of(permittedLocation(part));
     test.addProperty("filename", place.map(Place::file).orElse(""));
     test.addProperty("line_no", place.map(Place::line).orElse(0));
     test.addProperty("execution_time", 0);
@@ -279,9 +281,10 @@ record PlatformResults(CourseRubric rubric, Audience students) {
   }
 
   /** The failing line in the student's code; empty if it is unknown or the course hides it. */
-  private String permittedLocation(PartResult part) {
-    String where = part.failure() == null ? null : part.failure().where();
-    return where == null || rubric.hints() == Hints.NONE ? "" : where;
+  private @Nullable Location permittedLocation(PartResult part) {
+    return part.failure() == null || rubric.hints() == Hints.NONE
+        ? null
+        : part.failure().location();
   }
 
   private Grade visibleParts(Grade grade) {

@@ -14,6 +14,7 @@ import paxoslab.course.scores.PointChange;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.SafetyVerdict;
 import paxoslab.util.Phrases;
+import paxoslab.wire.Location;
 
 /**
  * Renders the table on a grade page that shows how the score adds up: the points of all tests,
@@ -93,7 +94,7 @@ final class PointsTable {
   }
 
   private void addBugRow(int number, GradedBug bug) {
-    String location = bug.line(hints);
+    String location = bug.line(hints).map(Location::toString).orElse("");
     String failedTests = Phrases.count(bug.lessonIds().size(), "test");
     String linkText = bug.isUnwritten() ? "See the tests" : "See how it happened";
     addRow(

@@ -195,7 +195,7 @@ class OnPaxosTest {
           runner.run(lessons().get(2), RunOptions.defaults()).firstFailure().orElseThrow();
       Finding finding = run.failure().orElseThrow();
       assertThat(finding.ruleId()).isEqualTo("promise-honest");
-      assertThat(finding.where()).contains("Acceptor.java:");
+      assertThat(finding.where()).asString().contains("Acceptor.java:");
       assertThat(Checks.run(run.trace()))
           .usingRecursiveFieldByFieldElementComparatorIgnoringFields("origin.source")
           .contains(finding);

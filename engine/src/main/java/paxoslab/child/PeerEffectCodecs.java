@@ -3,6 +3,7 @@ package paxoslab.child;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.host.Effect;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -26,7 +27,7 @@ final class PeerEffectCodecs {
 
   private PeerEffectCodecs() {}
 
-  static Codec<Effect.NumberIs> numberIs(Codec<@Nullable String> location) {
+  static Codec<Effect.NumberIs> numberIs(Codec<@Nullable Location> location) {
     return new Codec<>(
         Effect.NumberIs.class,
         (out, answer) -> {
@@ -46,7 +47,7 @@ final class PeerEffectCodecs {
   }
 
   static Codec<Effect.PeerCalled> peerCalled(
-      Codec<@Nullable Value> value, Codec<@Nullable String> location) {
+      Codec<@Nullable Value> value, Codec<@Nullable Location> location) {
     return new Codec<>(
         Effect.PeerCalled.class,
         (out, call) -> {
@@ -65,14 +66,14 @@ final class PeerEffectCodecs {
    *
    * @param value the proposal of start, or the name of the fate that status returned
    */
-  private record CallFields(Method method, int seq, @Nullable Value value, @Nullable String at) {
+  private record CallFields(Method method, int seq, @Nullable Value value, @Nullable Location at) {
     static CallFields of(Effect.PeerCalled call) {
       return switch (call) {
-        case Effect.StartCalled(int seq, Value value, String at) ->
+        case Effect.StartCalled(int seq, Value value, Location at) ->
             new CallFields(Method.START, seq, value, at);
-        case Effect.DoneCalled(int seq, String at) ->
+        case Effect.DoneCalled(int seq, Location at) ->
             new CallFields(Method.DONE, seq, /* value= */ null, at);
-        case Effect.StatusCalled(int seq, Fate fate, String at) ->
+        case Effect.StatusCalled(int seq, Fate fate, Location at) ->
             new CallFields(Method.STATUS, seq, nameOf(fate), at);
       };
     }

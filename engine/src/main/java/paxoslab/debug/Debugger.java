@@ -151,7 +151,7 @@ public final class Debugger {
     return trace
         .failure()
         .filter(failure -> debuggee.hints() != Hints.NONE && !debuggee.changed())
-        .flatMap(failure -> Place.parse(failure.line()))
+        .flatMap(failure -> Place.of(failure.line()))
         .filter(place -> sources.containsKey(place.file()));
   }
 

@@ -18,6 +18,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 import paxoslab.wire.Place;
 
 /**
@@ -170,7 +171,7 @@ final class FailingStepSearch {
 
   /** True if the test sent the message in a node's name, so that no student's code ran. */
   private static boolean isScripted(TraceEvent sent) {
-    return TraceEvent.PLAYED.equals(sent.at());
+    return sent.at() == Location.Scripted.BY_TEST;
   }
 
   /** The trace numbers the servers first, and then the clients. */
@@ -241,7 +242,7 @@ final class FailingStepSearch {
     if (line == null) {
       line =
           run.event(position.event())
-              .flatMap(event -> Place.parse(event.at()))
+              .flatMap(event -> Place.of(event.at()))
               .filter(ranInStep)
               .orElse(null);
     }

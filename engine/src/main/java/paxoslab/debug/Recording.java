@@ -353,8 +353,7 @@ public final class Recording {
     }
     List<Object> requests = new ArrayList<>();
     for (int id : turn.events) {
-      if (run.event(id).orElse(null) instanceof TraceEvent.Send send
-          && place.toString().equals(send.at())) {
+      if (run.event(id).orElse(null) instanceof TraceEvent.Send send && place.equals(send.at())) {
         requests.add(send.msg());
       }
     }

@@ -12,6 +12,7 @@ import paxoslab.sim.RecordedStimulus;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 
 /**
  * The stimuli (messages, timers and calls) that each node received when the debugger replayed a
@@ -150,7 +151,7 @@ final class ReplayedStimuli {
     for (TraceEvent event : events.subList(first, until)) {
       if (event.peer() == stimulus.node()
           && !stimulusEvents.contains(event.id())
-          && !TraceEvent.PLAYED.equals(event.at())) {
+          && event.at() != Location.Scripted.BY_TEST) {
         recordsPolls |= event instanceof TraceEvent.Result;
         redirected |= event instanceof TraceEvent.Note;
         if (event instanceof TraceEvent.Send send && !redirected) {

@@ -6,7 +6,6 @@ import java.util.Locale;
 import org.apache.commons.lang3.StringUtils;
 import paxoslab.trace.Facts.Budget;
 import paxoslab.util.Phrases;
-import paxoslab.wire.Place;
 
 /** Lays out what an exceeded budget was spent on, above its limit. */
 record BudgetTable(Budget budget) {
@@ -18,7 +17,7 @@ record BudgetTable(Budget budget) {
     List<String> lines = new ArrayList<>();
     lines.add(line(budget.resource(), perUnitHeading(), ""));
     for (Budget.Row row : budget.rows()) {
-      String place = row.line() == null ? "" : ", " + Place.withoutMethod(row.line());
+      String place = row.line() == null ? "" : ", " + row.line().withoutMethod();
       lines.add(amountLine(row.amount(), budget.units(), row.type() + place));
       if (row.repeats() > 0) {
         lines.add(line("", "", "  (" + number(row.repeats()) + " repeat an earlier request)"));

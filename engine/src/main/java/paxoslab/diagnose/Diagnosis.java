@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 
 /**
  * Explains why a run doesn't make the progress that a test waits for.
@@ -24,11 +25,11 @@ public record Diagnosis(
     String text,
     int peer,
     List<Integer> evidence,
-    @Nullable String where,
+    @Nullable Location where,
     List<Finding.Step> steps,
     @Nullable String headline) {
   public Diagnosis(
-      Cause cause, String text, int peer, List<Integer> evidence, @Nullable String where) {
+      Cause cause, String text, int peer, List<Integer> evidence, @Nullable Location where) {
     this(cause, text, peer, evidence, where, List.of(), null);
   }
 
@@ -45,7 +46,7 @@ public record Diagnosis(
       Cause cause,
       String text,
       int peer,
-      @Nullable String where,
+      @Nullable Location where,
       Stream<? extends TraceEvent> evidence) {
     List<Integer> ids = evidence.map(TraceEvent::id).sorted().distinct().toList();
     return new Diagnosis(cause, text, peer, ids, where);

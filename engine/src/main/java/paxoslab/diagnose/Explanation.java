@@ -5,7 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 import paxoslab.check.store.StoreChecks;
@@ -26,7 +26,7 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.util.Phrases;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
-import paxoslab.wire.Place;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -68,7 +68,7 @@ public final class Explanation {
   List<String> variables = List.of();
   List<String> debug = List.of();
   Hints hints = Hints.FULL;
-  private UnaryOperator<String> code = location -> "";
+  private Function<Location, String> code = location -> "";
 
   private Explanation(Finding finding, Trace trace, Heading heading) {
     this.finding = finding;
@@ -189,7 +189,7 @@ public final class Explanation {
   }
 
   /** Adds the student's code: the text at a location, or "" if it is unknown. */
-  public Explanation withCode(UnaryOperator<String> textAt) {
+  public Explanation withCode(Function<Location, String> textAt) {
     code = textAt;
     return this;
   }
@@ -294,12 +294,12 @@ public final class Explanation {
   public List<Step> story() {
     boolean isLost = finding.hasCause(Cause.STATE_LOST);
     int lost = isLost ? finding.origin().event() : TraceEvent.NONE;
-    String line = finding.where();
+    Location line = finding.where();
     List<Step> steps = LookalikeValues.distinguish(withSharedArrows(), index);
     return lost == TraceEvent.NONE || line == null
         ? steps
         : steps.stream()
-            .map(step -> step.id() == lost ? step.at("← " + Place.withoutMethod(line)) : step)
+            .map(step -> step.id() == lost ? step.at("← " + line.withoutMethod()) : step)
             .toList();
   }
 

@@ -9,8 +9,8 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
-import paxoslab.wire.Place;
 
 /**
  * Builds the question that guides a student from a violation to its cause, using the run's names
@@ -46,9 +46,9 @@ public final class GuidingQuestion {
 
   /** Returns the violation's line, such as {@code MyServer.java:47}, or else its event. */
   private static String place(Finding finding) {
-    String line = finding.line();
+    Location line = finding.line();
     if (line != null) {
-      return Place.withoutMethod(line);
+      return line.withoutMethod().toString();
     }
     return finding.at() == TraceEvent.NONE ? "the violation" : "event " + finding.at();
   }

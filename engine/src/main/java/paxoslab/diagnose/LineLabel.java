@@ -8,6 +8,7 @@ import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 
 /**
  * The label that a report prints before a line of the student's code. It says how certain it is
@@ -29,7 +30,7 @@ public enum LineLabel {
 
   /** Chooses the label for a violation in a run of the current code. */
   public static LineLabel choose(Finding finding, RunIndex run) {
-    String line = finding.line();
+    Location line = finding.line();
     if (line == null) {
       return DETECTED;
     } else if (finding.origin().proved()) {
@@ -41,7 +42,7 @@ public enum LineLabel {
   }
 
   /** True if the violating event, or the reply to it, was produced by this line. */
-  private static boolean violationHappenedAt(String line, Finding finding, RunIndex run) {
+  private static boolean violationHappenedAt(Location line, Finding finding, RunIndex run) {
     boolean missedLimit =
         finding.facts().waited() != 0
             || (!finding.isDeclared() && finding.severity() == Severity.BOUND);
@@ -59,7 +60,7 @@ public enum LineLabel {
         && Stream.concat(
                 run.event(finding.at()).stream(), run.replyToDelivery(finding.at()).stream())
             .flatMap(event -> Stream.ofNullable(event.at()))
-            .anyMatch(line::endsWith);
+            .anyMatch(line::isSameLineAs);
   }
 
   /**
@@ -74,7 +75,7 @@ public enum LineLabel {
   }
 
   /** Puts this label before a line, as in {@code Detected at PaxosPeer.java:41}. */
-  public String prependTo(String line) {
+  public String prependTo(Location line) {
     return text + (this == DETECTED ? " " : ": ") + line;
   }
 }

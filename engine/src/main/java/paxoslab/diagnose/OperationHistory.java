@@ -26,6 +26,7 @@ import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
@@ -247,7 +248,7 @@ final class OperationHistory {
         Messages.body(send.msg()).fields().stream()
             .map(field -> field.name() + "=" + Brief.ofField(field.value()))
             .collect(Collectors.joining(", "));
-    boolean hasLine = send.at() != null && !TraceEvent.PLAYED.equals(send.at());
+    boolean hasLine = send.at() != null && send.at() != Location.Scripted.BY_TEST;
     return "%s(%s)%s"
         .formatted(Messages.name(send.msg()), fields, hasLine ? " at " + send.at() : "");
   }

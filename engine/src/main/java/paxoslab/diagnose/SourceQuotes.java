@@ -6,12 +6,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.util.LineWrap;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Location;
 import paxoslab.wire.Place;
 
 /**
@@ -30,7 +31,7 @@ final class SourceQuotes {
 
   private final Finding finding;
   private final EventText eventText;
-  private final UnaryOperator<String> code;
+  private final Function<Location, String> code;
 
   /** The reason for each line, the most important line first. */
   private final Map<Place, String> labels = new LinkedHashMap<>();
@@ -38,12 +39,12 @@ final class SourceQuotes {
   /**
    * Takes the text of a location from {@code code}, which returns "" if it is unknown or hidden.
    */
-  SourceQuotes(Finding finding, EventText eventText, UnaryOperator<String> code) {
+  SourceQuotes(Finding finding, EventText eventText, Function<Location, String> code) {
     this.finding = finding;
     this.eventText = eventText;
     this.code = code;
     // Without a line, either the reader may see none, or the evidence says nothing about the code.
-    Place reported = Place.parse(finding.line()).orElse(null);
+    Place reported = Place.of(finding.line()).orElse(null);
     if (reported != null) {
       labelReportedLine();
       labelEvidence(reported);
@@ -97,14 +98,14 @@ final class SourceQuotes {
         .ifPresent(event -> label(event.at(), describe(event)));
   }
 
-  private void label(@Nullable String line, String reason) {
-    Place.parse(line)
-        .filter(place -> !code.apply(place.toString()).isEmpty())
+  private void label(@Nullable Location line, String reason) {
+    Place.of(line)
+        .filter(place -> !code.apply(place).isEmpty())
         .ifPresent(place -> labels.putIfAbsent(place, reason));
   }
 
   private boolean isReported(Place place) {
-    return Place.parse(finding.line()).filter(reported -> reported.equals(place)).isPresent();
+    return Place.of(finding.line()).filter(reported -> reported.equals(place)).isPresent();
   }
 
   private static String describe(Finding.Step step) {
@@ -135,7 +136,7 @@ final class SourceQuotes {
 
   /** Formats the most important lines. Those in the reported line's file come first, without it. */
   String text() {
-    String reportedFile = Place.parse(finding.line()).map(Place::file).orElse("");
+    String reportedFile = Place.of(finding.line()).map(Place::file).orElse("");
     List<Place> places =
         labels.keySet().stream()
             .sorted(Comparator.comparing(place -> !isReported(place)))
@@ -152,7 +153,7 @@ final class SourceQuotes {
               .formatted(
                   StoryTable.INDENT, place.file().equals(reportedFile) ? place.line() : place);
       // The bug may be at the end of a long line, so it is wrapped rather than cut.
-      String line = Brief.fit(Brief.oneLine(code.apply(place.toString())), MAX_CODE_LENGTH);
+      String line = Brief.fit(Brief.oneLine(code.apply(place)), MAX_CODE_LENGTH);
       String quote = wrap(gutter, line);
       String label = Objects.requireNonNull(labels.get(place));
       if ((quote + ARROW + label).length() <= Block.WIDTH) {

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
@@ -15,6 +16,7 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.Brief;
 import paxoslab.wire.LineNote;
+import paxoslab.wire.Location;
 
 /**
  * One entry of the "Tasks" section in the report on a run that stopped making progress. It stands
@@ -63,7 +65,7 @@ public record StalledTask(
   }
 
   /** The line at which it waits or last waited; null if none is known. */
-  public @Nullable String line() {
+  public @Nullable Location line() {
     return task == null ? null : task.stack().get(0);
   }
 
@@ -147,15 +149,18 @@ public record StalledTask(
   /** Says where the task waits, and for what; without a full stop. */
   public String sentence(String nodeName) {
     return task == null
-        ? "%s's task or callback ended after its call at %s".formatted(nodeName, lastCall().at())
+        ? nodeName
+            + "'s task or callback ended after its call"
+            + (lastCall().at() == null ? "" : " at " + lastCall().at())
         : new WaitText(nodeName, task).sentence();
   }
 
-  /** The line of the {@link #sentence}. */
-  public LineNote note(String nodeName) {
+  /** The line of the {@link #sentence}; empty if it is unknown. */
+  public Optional<LineNote> note(String nodeName) {
     return task == null
-        ? new LineNote(String.valueOf(lastCall().at()), nodeName + " made its last such call")
-        : new WaitText(nodeName, task).note();
+        ? Optional.ofNullable(lastCall().at())
+            .map(line -> new LineNote(line, nodeName + " made its last such call"))
+        : Optional.of(new WaitText(nodeName, task).note());
   }
 
   /**

@@ -20,6 +20,7 @@ import paxoslab.host.TaskSnapshot.State;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -37,7 +38,7 @@ public final class StalledTaskRanker {
   private record Arrival(String requestType, long micros) {}
 
   /** Tasks with equal keys share an entry. */
-  private record EntryKey(Relevance relevance, State state, List<String> stack) {}
+  private record EntryKey(Relevance relevance, State state, List<Location> stack) {}
 
   private final int node;
   private final TraceIndex index;
@@ -88,7 +89,7 @@ public final class StalledTaskRanker {
     Map<EntryKey, List<TaskSnapshot>> groups = new LinkedHashMap<>();
     Set<Integer> listedCalls = new HashSet<>();
     Set<Integer> latestCalls = latestAwaitedCallIds();
-    Set<String> occupiedLines =
+    Set<Location> occupiedLines =
         tasks.stream()
             .filter(task -> task.state() != State.ENDED)
             .flatMap(task -> task.stack().stream())
@@ -137,7 +138,7 @@ public final class StalledTaskRanker {
    * @param latestCalls the ids of the latest awaited call to each receiver
    */
   private boolean isNotableEnd(
-      TaskSnapshot ended, Set<String> occupiedLines, Set<Integer> latestCalls) {
+      TaskSnapshot ended, Set<Location> occupiedLines, Set<Integer> latestCalls) {
     if (!ended.calls().isEmpty()) {
       boolean nothingElseToShow = occupiedLines.isEmpty() && latestCalls.isEmpty();
       return nothingElseToShow || callsOf(ended).anyMatch(call -> latestCalls.contains(call.id()));

@@ -11,6 +11,7 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 import paxoslab.wire.RecordLabels;
 import paxoslab.wire.Value;
@@ -75,7 +76,7 @@ public record Step(int id, String who, String what, String outcome, String line,
       String arrow = ofReply ? " ← " : " → ";
       String way = index.name(send.from()) + arrow + index.name(send.to());
       // The student's line answered or, before there is an answer, asked.
-      String line = index.reply(event).map(TraceEvent::at).orElse(send.at());
+      Location line = index.reply(event).map(TraceEvent::at).orElse(send.at());
       // At an arrival, that line would pass for one that the receiver ran.
       boolean arrives =
           event instanceof TraceEvent.Deliver || event instanceof TraceEvent.DeliverReply;
@@ -84,7 +85,7 @@ public record Step(int id, String who, String what, String outcome, String line,
           way,
           label(send, words),
           outcome(event, words),
-          arrives || line == null || line.equals(TraceEvent.PLAYED) ? "" : line);
+          arrives || line == null || line == Location.Scripted.BY_TEST ? "" : line.toString());
     } else if (event instanceof TraceEvent.Call c) {
       return new Step(c.id(), index.name(c.peer()), words.call(c), "", "");
     } else if (event instanceof TraceEvent.Result r) {

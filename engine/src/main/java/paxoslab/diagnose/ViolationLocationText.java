@@ -8,6 +8,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 
 /**
  * Formats the location of a violation for a report: a line of the student's code and an event of
@@ -38,11 +39,11 @@ record ViolationLocationText(Finding finding, TraceIndex index) {
 
   /** Returns the text, which is empty if the violation has neither a line nor an event. */
   String text() {
-    String line = finding.line();
+    Location line = finding.line();
     // The trace of a run that hit its limits ends long before the run did.
     boolean cutOff = !finding.isDeclared() && finding.violates(HostRules.RUN_LIMITS);
     if (finding.at() == TraceEvent.NONE || cutOff) {
-      return Objects.requireNonNullElse(line, "");
+      return Objects.toString(line, "");
     } else if (line == null) {
       String check = Explanation.isAssertion(finding) ? "the test," : "the check";
       if (violationEventIsEvidence() && isMissedLimit()) {
@@ -53,7 +54,7 @@ record ViolationLocationText(Finding finding, TraceIndex index) {
     return line + findAnchor(line).map(this::suffixWithAnchor).orElseGet(this::suffixWithoutAnchor);
   }
 
-  private Optional<Anchor> findAnchor(String line) {
+  private Optional<Anchor> findAnchor(Location line) {
     int event = index.eventOfBlamedLine(finding);
     if (finding.blamed().isPresent()) {
       return Optional.of(new Anchor(link(finding.blamed().get(), line), event));
@@ -72,7 +73,7 @@ record ViolationLocationText(Finding finding, TraceIndex index) {
    * a line only if a replay saw that line run. If the step is a send or a write, the task may have
    * run the line earlier and then waited.
    */
-  private Link link(Finding.Step blamed, String line) {
+  private Link link(Finding.Step blamed, Location line) {
     if (hasLine(blamed.event(), line)) {
       return Link.RAN;
     } else if (blamed.line() == null) {
@@ -158,8 +159,8 @@ record ViolationLocationText(Finding finding, TraceIndex index) {
         && eventNode != finding.peer();
   }
 
-  private boolean hasLine(int event, String line) {
-    return index.event(event).map(TraceEvent::at).filter(line::endsWith).isPresent();
+  private boolean hasLine(int event, Location line) {
+    return index.event(event).map(TraceEvent::at).filter(line::isSameLineAs).isPresent();
   }
 
   /** True for an action of the student's code, as opposed to an input that made it run. */

@@ -6,7 +6,7 @@ import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
 import paxoslab.trace.VirtualTime;
 import paxoslab.wire.LineNote;
-import paxoslab.wire.Place;
+import paxoslab.wire.Location;
 
 /**
  * Describes where a task waits, and for what. Sentences have no final full stop.
@@ -17,12 +17,10 @@ import paxoslab.wire.Place;
 public record WaitText(String node, TaskSnapshot task) {
   /** Such as {@code p0's task waits for a reply at Peer.java:27, called from Peer.java:20}. */
   public String sentence() {
-    List<String> stack = task.stack();
-    String text = "%s %s at %s".formatted(subject(), action(), Place.withoutMethod(stack.get(0)));
-    String caller = stack.get(Math.min(1, stack.size() - 1));
-    return caller.equals(stack.get(0))
-        ? text
-        : text + ", called from " + Place.withoutMethod(caller);
+    List<Location> stack = task.stack();
+    String text = "%s %s at %s".formatted(subject(), action(), stack.get(0).withoutMethod());
+    Location caller = stack.get(Math.min(1, stack.size() - 1));
+    return caller.equals(stack.get(0)) ? text : text + ", called from " + caller.withoutMethod();
   }
 
   /** The {@link #sentence} with the time since which the task has been there. */

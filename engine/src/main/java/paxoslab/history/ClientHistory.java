@@ -16,6 +16,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Return;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -153,7 +154,7 @@ public final class ClientHistory {
             .toList();
     TraceEvent blamedEvent = blamedRequest == null ? reply : blamedRequest;
     int peer = blamedRequest == null ? result.peer() : blamedRequest.from();
-    String sourceLine = blamedEvent == null ? null : blamedEvent.at();
+    Location sourceLine = blamedEvent == null ? null : blamedEvent.at();
     return new Finding(
             new ViolatedRule.BuiltIn(rule),
             rule.severity(),

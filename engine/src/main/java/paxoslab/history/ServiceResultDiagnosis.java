@@ -17,6 +17,7 @@ import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 
 /**
  * Explains a wrong result in a lab that defines its own service. It uses only the requests and
@@ -236,7 +237,7 @@ final class ServiceResultDiagnosis extends WrongResultDiagnosis {
 
     int eventId = finding.at();
     int blamedClient = operation.call().peer();
-    String sourceLine = lastRequest == null ? null : lastRequest.at();
+    Location sourceLine = lastRequest == null ? null : lastRequest.at();
     return finding
         .followedBy("%s completed although %s".formatted(history.describe(operation), reason))
         .at(eventId, blamedClient)

@@ -17,6 +17,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Result;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -210,7 +211,7 @@ public abstract class WrongResultDiagnosis {
             .flatMap(operation -> Stream.of(operation.call().id(), operation.result().id()));
     List<Integer> evidence =
         Stream.concat(finding.evidence().stream(), basisEvents).sorted().toList();
-    String sourceLine = finding.where();
+    Location sourceLine = finding.where();
     return finding.shownBy(evidence, sourceLine);
   }
 

@@ -8,6 +8,7 @@ import paxoslab.api.Request;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -25,25 +26,26 @@ public sealed interface Effect {
   }
 
   /** The peer calls another (or itself). {@code call} numbers this peer's calls from 0. */
-  record SendRequest(int call, int to, Request<?> request, @Nullable String at) implements Effect {}
+  record SendRequest(int call, int to, Request<?> request, @Nullable Location at)
+      implements Effect {}
 
   /** A handler returned. */
-  record SendReply(int delivery, Record reply, @Nullable String at) implements Effect {}
+  record SendReply(int delivery, Record reply, @Nullable Location at) implements Effect {}
 
   /** The peer asks for a stimulus after this much virtual time. */
   record SetTimer(int timer, long micros) implements Effect {}
 
   /** The peer writes to its disk, or with a null value deletes a name there. */
-  record DiskWrite(String name, @Nullable Value value, @Nullable String at) implements Effect {}
+  record DiskWrite(String name, @Nullable Value value, @Nullable Location at) implements Effect {}
 
   /** The peer waits until its disk has synced; the timer fires then. */
-  record DiskSync(int timer, @Nullable String at) implements Effect {}
+  record DiskSync(int timer, @Nullable Location at) implements Effect {}
 
   /** The node reads a record, which may be missing. Only {@link Stimulus.FollowReads} shows it. */
-  record DiskRead(String name, @Nullable String at) implements Effect {}
+  record DiskRead(String name, @Nullable Location at) implements Effect {}
 
   /** The peer's answer to {@code status(seq)} is new or has changed. */
-  record StatusIs(int seq, Fate fate, @Nullable Value value, @Nullable String at)
+  record StatusIs(int seq, Fate fate, @Nullable Value value, @Nullable Location at)
       implements Effect {
     /** True if the answer is the same, at whichever line. */
     public boolean says(StatusIs other) {
@@ -52,32 +54,32 @@ public sealed interface Effect {
   }
 
   /** For the first time, {@code status(seq)} has returned a value although it isn't CHOSEN. */
-  record StrayValue(int seq, Fate fate, @Nullable String at) implements Effect {}
+  record StrayValue(int seq, Fate fate, @Nullable Location at) implements Effect {}
 
   /** The peer's answer to {@code min()} or {@code max()} is new or has changed. */
   sealed interface NumberIs extends Effect {
     int number();
 
-    @Nullable String at();
+    @Nullable Location at();
   }
 
-  record MinIs(int number, @Nullable String at) implements NumberIs {}
+  record MinIs(int number, @Nullable Location at) implements NumberIs {}
 
-  record MaxIs(int number, @Nullable String at) implements NumberIs {}
+  record MaxIs(int number, @Nullable Location at) implements NumberIs {}
 
   /** A server calls its peer about an instance. */
   sealed interface PeerCalled extends Effect {
     int seq();
 
-    @Nullable String at();
+    @Nullable Location at();
   }
 
-  record StartCalled(int seq, Value value, @Nullable String at) implements PeerCalled {}
+  record StartCalled(int seq, Value value, @Nullable Location at) implements PeerCalled {}
 
-  record DoneCalled(int seq, @Nullable String at) implements PeerCalled {}
+  record DoneCalled(int seq, @Nullable Location at) implements PeerCalled {}
 
   /** A call of {@code status} and its answer, reported only if {@link Stimulus.Follow} asks. */
-  record StatusCalled(int seq, Fate fate, @Nullable String at) implements PeerCalled {}
+  record StatusCalled(int seq, Fate fate, @Nullable Location at) implements PeerCalled {}
 
   /**
    * A client's operation is complete.
@@ -91,32 +93,32 @@ public sealed interface Effect {
    * The turn was cut short before this line, {@code PaxosPeer.start, PaxosPeer.java:41}; see {@link
    * Stimulus.StopAfter}.
    */
-  record Stopped(@Nullable String at) implements Effect {}
+  record Stopped(@Nullable Location at) implements Effect {}
 
   /**
    * The event that the peer's player asked for happened here; see {@link Stimulus.Invert}, {@link
-   * Stimulus.Deny}, {@link Stimulus.Seek} and {@link Stimulus.CompareCopies}.
+   * Stimulus.Deny}, {@link Stimulus.Seek} and {@link Stimulus.ReportCopies}.
    *
    * @param stack the student's frames, innermost first, such as {@code PaxosPeer.start,
    *     PaxosPeer.java:41}
    */
-  record Located(List<String> stack) implements Effect {
+  record Located(List<Location> stack) implements Effect {
     public Located {
       stack = List.copyOf(stack);
     }
 
-    public @Nullable String at() {
+    public @Nullable Location at() {
       return stack.isEmpty() ? null : stack.get(0);
     }
 
     /** The line of the outermost method, by which the lab entered the student's code. */
-    public @Nullable String entry() {
+    public @Nullable Location entry() {
       return stack.isEmpty() ? null : stack.get(stack.size() - 1);
     }
   }
 
   /** A line takes a step for the first time, as {@link Stimulus.Survey} asks. */
-  record Passed(int step, @Nullable String at) implements Effect {}
+  record Passed(int step, @Nullable Location at) implements Effect {}
 
   /**
    * A node still holds a value, as {@link Stimulus.AuditValues} or {@link Stimulus.AuditTexts}
@@ -151,7 +153,7 @@ public sealed interface Effect {
    * @param removes true if that line removes elements, false if it stores something
    */
   record Holder(
-      String field, String path, boolean inPeer, @Nullable String line, boolean removes) {}
+      String field, String path, boolean inPeer, @Nullable Location line, boolean removes) {}
 
   /**
    * The peer logs or prints a line, or makes a claim.
@@ -159,10 +161,10 @@ public sealed interface Effect {
    * @param name the subject of a claim; null for other output
    * @param value what is claimed; null if it can't be compared
    */
-  record LogLine(String text, @Nullable String name, @Nullable Value value, @Nullable String at)
+  record LogLine(String text, @Nullable String name, @Nullable Value value, @Nullable Location at)
       implements Effect {
     /** A line that is no claim. */
-    public LogLine(String text, @Nullable String at) {
+    public LogLine(String text, @Nullable Location at) {
       this(text, null, null, at);
     }
   }
@@ -181,8 +183,8 @@ public sealed interface Effect {
   record Fault(
       RuleEntry rule,
       String text,
-      @Nullable String where,
-      List<String> stack,
+      @Nullable Location where,
+      List<Location> stack,
       @Nullable Cause cause,
       int delivery)
       implements Effect {
@@ -194,8 +196,8 @@ public sealed interface Effect {
     public Fault(
         RuleEntry rule,
         String text,
-        @Nullable String where,
-        List<String> stack,
+        @Nullable Location where,
+        List<Location> stack,
         @Nullable Cause cause) {
       this(rule, text, where, stack, cause, /* delivery= */ -1);
     }
@@ -205,12 +207,12 @@ public sealed interface Effect {
     }
 
     /** A fault of which no more is known than the rule. */
-    public Fault(RuleEntry rule, String text, @Nullable String where, List<String> stack) {
+    public Fault(RuleEntry rule, String text, @Nullable Location where, List<Location> stack) {
       this(rule, text, where, stack, null);
     }
 
     /** The peers have filled the memory. */
-    public static Fault ofMemory(String text, @Nullable String where, List<String> stack) {
+    public static Fault ofMemory(String text, @Nullable Location where, List<Location> stack) {
       return new Fault(HostRules.RUN_LIMITS, text, where, stack, Cause.MEMORY_FILLED);
     }
   }

@@ -3,6 +3,7 @@ package paxoslab.host;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import paxoslab.wire.Location;
 
 /**
  * One peer. A turn is {@link #begin}, then each {@link #nextTask} run until it waits or ends, then
@@ -35,7 +36,7 @@ public interface Host {
     void unwindAtOnce();
 
     /** The student's frames in the stack of a task that runs, or that waits; innermost first. */
-    List<String> frames(StackTraceElement[] stack, boolean waits);
+    List<Location> frames(StackTraceElement[] stack, boolean waits);
   }
 
   /** Null if no student's code of this host runs here, so that it has no tasks here either. */

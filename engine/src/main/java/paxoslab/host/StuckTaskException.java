@@ -5,6 +5,7 @@ import java.util.Set;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
+import paxoslab.wire.Location;
 
 /**
  * A student's task neither made progress nor waited in virtual time: the last resort of the
@@ -30,10 +31,10 @@ public final class StuckTaskException extends RuntimeException {
   }
 
   /** The frames are the student's, of the task to blame, innermost first. */
-  static StuckTaskException at(Host host, boolean holdsLock, List<String> frames) {
+  static StuckTaskException at(Host host, boolean holdsLock, List<Location> frames) {
     RuleEntry rule = holdsLock ? HostRules.LOCK_HELD_WHILE_WAITING : HostRules.BUSY_LOOP;
     Cause cause = holdsLock ? Cause.JDK_LOCK : Cause.NEVER_WAITS;
-    String where = frames.isEmpty() ? null : frames.get(0);
+    Location where = frames.isEmpty() ? null : frames.get(0);
     String text = holdsLock ? HOLDS_LOCK : RUNS_ON;
     return new StuckTaskException(host, new Effect.Fault(rule, text, where, frames, cause));
   }

@@ -2,6 +2,7 @@ package paxoslab.host;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import paxoslab.wire.Location;
 
 /**
  * A task's latest wait and its calls, for the report of a stall. Times are in virtual microseconds.
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public record TaskSnapshot(
     @Nullable String handles,
     State state,
-    List<String> stack,
+    List<Location> stack,
     long began,
     int waits,
     long firstWait,

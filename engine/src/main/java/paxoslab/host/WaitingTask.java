@@ -1,6 +1,7 @@
 package paxoslab.host;
 
 import org.jspecify.annotations.Nullable;
+import paxoslab.wire.Location;
 
 /**
  * A task that waits.
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param sinceMicros virtual time at which it began to wait
  */
 public record WaitingTask(
-    boolean handler, boolean plain, @Nullable String at, long sinceMicros, Life life) {
+    boolean handler, boolean plain, @Nullable Location at, long sinceMicros, Life life) {
   /**
    * Links a task to the events of its run.
    *
@@ -22,5 +23,5 @@ public record WaitingTask(
    * @param lastCall the number of its latest call, as in {@link Effect.SendRequest}, or -1
    */
   public record Life(
-      int startInput, @Nullable String spawnLine, int waitInput, int waits, int lastCall) {}
+      int startInput, @Nullable Location spawnLine, int waitInput, int waits, int lastCall) {}
 }

@@ -20,6 +20,7 @@ import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -48,7 +49,7 @@ record LawViolations(Header header, RunIndex index) {
             .toList();
     Finding described = describe(law, violating, message, steps);
     // Use the line of the step that is marked as the cause, even if null: another would mislead.
-    String line = sourceLine(blamedEvent(described).orElse(violatingEvent));
+    Location line = sourceLine(blamedEvent(described).orElse(violatingEvent));
     return () -> {
       Finding withHighlightedEvidence = described.shownBy(evidence, line).marking(evidence);
       return withFacts(withHighlightedEvidence, law, violating, others);
@@ -147,8 +148,8 @@ record LawViolations(Header header, RunIndex index) {
    * The student's source line for an event. For a request's arrival, that is the line that sent the
    * reply. If there is none, it is the line of the node's last reply to a request of that type.
    */
-  private @Nullable String sourceLine(TraceEvent event) {
-    String ownLine = index.replyToDelivery(event.id()).map(Reply::at).orElse(event.at());
+  private @Nullable Location sourceLine(TraceEvent event) {
+    Location ownLine = index.replyToDelivery(event.id()).map(Reply::at).orElse(event.at());
     if (ownLine != null || !(event instanceof Deliver)) {
       return ownLine;
     }

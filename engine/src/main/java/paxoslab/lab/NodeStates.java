@@ -14,6 +14,7 @@ import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.wire.Decoder;
 import paxoslab.wire.Encoder;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -45,7 +46,7 @@ final class NodeStates {
 
   /** Takes the run's next event into account. */
   void update(TraceEvent event) {
-    if (TraceEvent.PLAYED.equals(event.at())) {
+    if (event.at() == Location.Scripted.BY_TEST) {
       scripted.add(event.peer());
     }
     faults = faults.after(event);

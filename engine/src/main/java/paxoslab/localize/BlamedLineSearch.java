@@ -16,7 +16,7 @@ import paxoslab.solution.LineNames;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Place;
+import paxoslab.wire.Location;
 
 /**
  * Finds the line of the student's code behind a violation of a lab's own invariant ({@code Law}).
@@ -87,22 +87,22 @@ final class BlamedLineSearch {
         Stream.of(event.id()), cause.flatMap(earlier -> causes(earlier, run, maxDepth - 1)));
   }
 
-  private Optional<String> line() {
+  private Optional<Location> line() {
     if (turns.isEmpty()) {
       return Optional.empty();
     }
     // Search the latest turn first, because code that ran before a wait is less relevant.
     Stream<Integer> backwards = turns.stream().sorted(Comparator.reverseOrder());
-    Optional<String> condition = clue.decides() ? decidingCondition() : Optional.empty();
+    Optional<Location> condition = clue.decides() ? decidingCondition() : Optional.empty();
     if (clue.decides() && event instanceof TraceEvent.Reply && turns.size() == 1) {
       return condition; // Only a condition in this one turn could have changed the reply.
     }
     return condition.or(() -> firstMatchingClue(backwards.flatMap(node::eachLine)));
   }
 
-  private Optional<String> firstMatchingClue(Stream<String> lines) {
+  private Optional<Location> firstMatchingClue(Stream<Location> lines) {
     return lines
-        .map(Place::withoutMethod)
+        .map(Location::withoutMethod)
         .filter(line -> clue.names().stream().anyMatch(name -> names.mentions(line, name)))
         .findFirst();
   }
@@ -111,7 +111,7 @@ final class BlamedLineSearch {
    * Of the conditions that affect the step's outcome, returns the first that matches the clue. If
    * none does, the student probably omitted a comparison, and the last of them is the closest line.
    */
-  private Optional<String> decidingCondition() {
+  private Optional<Location> decidingCondition() {
     int first = turns.get(0);
     List<?> originalOutcome = outcome(effectsUntilSynced(node.turnsUpTo(first)));
     List<Effect.Located> deciding =
@@ -122,7 +122,7 @@ final class BlamedLineSearch {
             .toList();
     Optional<Effect.Located> last = deciding.stream().reduce((earlier, later) -> later);
     return firstMatchingClue(deciding.stream().flatMap(location -> location.stack().stream()))
-        .or(() -> last.map(Effect.Located::at).map(Place::withoutMethod));
+        .or(() -> last.map(Effect.Located::at).map(Location::withoutMethod));
   }
 
   /** The effects of the last turn, and of the turns that complete its disk syncs. */

@@ -5,7 +5,6 @@ import java.util.Set;
 import paxoslab.rules.Cause;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
-import paxoslab.wire.Place;
 
 /** Computes a key that groups violations caused by the same bug. */
 public final class BugKey {
@@ -60,7 +59,7 @@ public final class BugKey {
             || finding.hasCause(Cause.VOTE_SWAYED)
             || finding.hasCause(Cause.STATE_UNSTORED))) {
       // One method that clears a peer's state violates several rules, at several of its lines.
-      return List.of(cause, Place.methodOf(String.valueOf(finding.where())));
+      return List.of(cause, finding.where().methodOrLine());
     }
     if (finding.severity() == Severity.BOUND && finding.cause() != null) {
       return List.of(finding.ruleId(), cause);
@@ -76,7 +75,7 @@ public final class BugKey {
       return List.of(finding.ruleId(), key.isEmpty() ? finding.text() : key);
     }
     if (finding.where() != null) {
-      return List.of(finding.ruleId(), finding.where());
+      return List.of(finding.ruleId(), finding.where().toString());
     }
     return List.of(finding.ruleId(), cause);
   }

@@ -11,6 +11,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Timer;
 import paxoslab.trace.VirtualTime;
+import paxoslab.wire.Location;
 
 /**
  * The node that contributes most to a run with too many events. It counts the node's two kinds of
@@ -23,7 +24,7 @@ final class BusiestNode {
   final int node;
   private int sendCount;
   private int timerCount;
-  private @Nullable String lastSendLine;
+  private @Nullable Location lastSendLine;
   private int lastSend = TraceEvent.NONE;
   private int lastTimer = TraceEvent.NONE;
 
@@ -82,7 +83,7 @@ final class BusiestNode {
    *
    * @param waiting the node's waiting tasks; a timer has no line, but the sleep that set it does
    */
-  @Nullable String latestActionLine(List<WaitingTask> waiting) {
+  @Nullable Location latestActionLine(List<WaitingTask> waiting) {
     return mostlySends()
         ? lastSendLine
         : waiting.stream()

@@ -36,6 +36,7 @@ import paxoslab.rules.Rules;
 import paxoslab.rules.StoreRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 
 /**
  * Lists the known causes of violations in order of priority, and picks the first that a failed run
@@ -287,7 +288,7 @@ final class CauseRanking {
     BusiestNode overWholeRun = busiest.recountIn(run.countedEventsFrom(0));
     String text =
         overWholeRun.text(run.name(busiest.node), run.world().length(), run.world().now());
-    String where = busiest.latestActionLine(run.hosts().get(busiest.node).waiting());
+    Location where = busiest.latestActionLine(run.hosts().get(busiest.node).waiting());
     Finding finding =
         run.finding(HostRules.RUN_LIMITS, text, busiest.node, where)
             .at(overWholeRun.latestActionOr(run.world().latestEvent()), busiest.node)
@@ -337,7 +338,7 @@ final class CauseRanking {
    * with that line's condition inverted.
    */
   private static Candidate<FailedRun> provedLine(
-      Predicate<Finding> mayExplain, Function<FailedRun, Optional<String>> proof) {
+      Predicate<Finding> mayExplain, Function<FailedRun, Optional<Location>> proof) {
     return new Candidate<>(mayExplain, run -> proof.apply(run).map(run::withProvedLine));
   }
 
@@ -346,7 +347,7 @@ final class CauseRanking {
    * example, inverting any condition on the path to a wrong request prevents that request.
    */
   private static Candidate<FailedRun> relatedLine(
-      String reason, Predicate<Finding> mayExplain, Function<FailedRun, Optional<String>> proof) {
+      String reason, Predicate<Finding> mayExplain, Function<FailedRun, Optional<Location>> proof) {
     return new Candidate<>(
         mayExplain, run -> proof.apply(run).map(line -> run.withRelatedLine(line, reason)));
   }

@@ -13,6 +13,7 @@ import paxoslab.localize.ReplayableTest.Outcome;
 import paxoslab.localize.replay.ReplayableRun;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
+import paxoslab.wire.Location;
 
 /**
  * Finds a line at which one mutation makes a failed test pass, such as the line that computes a
@@ -40,7 +41,7 @@ final class RepairSearch {
   private static final int MAX_LINES = 2;
 
   /** For each bug, the mutation points that help, with their lines. */
-  private final Map<List<String>, Map<Integer, String>> repairsByBug = new HashMap<>();
+  private final Map<List<String>, Map<Integer, Location>> repairsByBug = new HashMap<>();
 
   /**
    * The remaining event budget for all of a solution's mutated runs. The whole budget takes a
@@ -58,13 +59,13 @@ final class RepairSearch {
     if (isNewSearch) {
       repairsByBug.put(bug, findRepairs(test, finding.ruleId(), events + EXTRA_EVENTS));
     }
-    Map<Integer, String> points = repairsByBug.getOrDefault(bug, Map.of());
-    List<String> lines = points.values().stream().distinct().toList();
+    Map<Integer, Location> points = repairsByBug.getOrDefault(bug, Map.of());
+    List<Location> lines = points.values().stream().distinct().toList();
     if (lines.isEmpty()) {
       return Optional.empty();
     }
     // Of two lines, the one that runs later is closer to the failure.
-    String line = lines.get(lines.size() - 1);
+    Location line = lines.get(lines.size() - 1);
     if (!isNewSearch && !passes(test, points, line)) {
       // The repair was found in another test, and doesn't fix this one. Attach its line without
       // claiming a fix, so that the report groups both failures.
@@ -80,15 +81,15 @@ final class RepairSearch {
     return Optional.of(lines.size() == 1 ? found.proved() : found);
   }
 
-  private static boolean passes(ReplayableTest test, Map<Integer, String> points, String line) {
+  private static boolean passes(ReplayableTest test, Map<Integer, Location> points, Location line) {
     return points.keySet().stream()
         .filter(point -> line.equals(points.get(point)))
         .map(point -> test.runMutated(point, MAX_CONFIRMATION_EVENTS))
         .anyMatch(run -> run.violated() == null && run.events() < MAX_CONFIRMATION_EVENTS);
   }
 
-  private Map<Integer, String> findRepairs(ReplayableTest test, String rule, int maxEvents) {
-    Map<Integer, String> repairs = selectRepairs(test, maxEvents, mutationPoints(test));
+  private Map<Integer, Location> findRepairs(ReplayableTest test, String rule, int maxEvents) {
+    Map<Integer, Location> repairs = selectRepairs(test, maxEvents, mutationPoints(test));
     for (ReplayableTest other : test.siblings()) {
       if (repairs.isEmpty() || remainingEvents <= 0) {
         break;
@@ -109,8 +110,8 @@ final class RepairSearch {
   }
 
   /** The mutation points that the peers execute in the test, with their lines. */
-  private Map<Integer, String> mutationPoints(ReplayableTest test) {
-    Map<Integer, String> points = new LinkedHashMap<>();
+  private Map<Integer, Location> mutationPoints(ReplayableTest test) {
+    Map<Integer, Location> points = new LinkedHashMap<>();
     for (int peer = 0; peer < test.peers(); peer++) {
       ReplayableRun run = test.seededRun();
       List<IsolatedPeer.Turn> turns = new ArrayList<>();
@@ -127,10 +128,10 @@ final class RepairSearch {
   }
 
   /** Selects the points whose mutation alone makes a test pass. */
-  private Map<Integer, String> selectRepairs(
-      ReplayableTest test, int maxEvents, Map<Integer, String> points) {
-    Map<Integer, String> repairs = new LinkedHashMap<>();
-    for (Map.Entry<Integer, String> point : points.entrySet()) {
+  private Map<Integer, Location> selectRepairs(
+      ReplayableTest test, int maxEvents, Map<Integer, Location> points) {
+    Map<Integer, Location> repairs = new LinkedHashMap<>();
+    for (Map.Entry<Integer, Location> point : points.entrySet()) {
       if (remainingEvents <= 0) {
         return Map.of();
       }

@@ -15,6 +15,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /** A paused run: its events and violations so far, and its nodes. */
@@ -48,7 +49,7 @@ record RunState(
   }
 
   /** Creates a violation for a node, at the latest event. */
-  Finding finding(RuleEntry rule, String text, int node, @Nullable String line) {
+  Finding finding(RuleEntry rule, String text, int node, @Nullable Location line) {
     return Finding.of(rule, text).at(world.latestEvent(), node).shownBy(List.of(), line);
   }
 

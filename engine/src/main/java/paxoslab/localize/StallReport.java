@@ -30,6 +30,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -290,7 +291,7 @@ final class StallReport {
     }
     StalledTask task = tasks.get(0);
     result = result.shownBy(result.evidence(), lineToReport(task, result.where()));
-    result = result.withNotes(List.of(task.note(run.name(node))));
+    result = result.withNotes(task.note(run.name(node)).stream().toList());
     return sleepsTooLong(task) ? blameSleep(result, task) : result;
   }
 
@@ -332,7 +333,7 @@ final class StallReport {
    * Chooses among the line at which the task waits, the violation's current line, and the line of
    * the task's last call.
    */
-  private @Nullable String lineToReport(StalledTask task, @Nullable String currentLine) {
+  private @Nullable Location lineToReport(StalledTask task, @Nullable Location currentLine) {
     // A client waits where it chose the server; the request may have been built elsewhere.
     boolean waitMatters =
         isClient(node) || sleepsTooLong(task) || task.relevance() == Relevance.SERVES_CLIENT;

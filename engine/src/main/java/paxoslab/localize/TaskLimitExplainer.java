@@ -21,6 +21,7 @@ import paxoslab.trace.Summary;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -65,7 +66,7 @@ final class TaskLimitExplainer {
     RunIndex index = new RunIndex(events);
     return unanswered.values().stream()
         .flatMap(arrival -> index.request(arrival).stream())
-        .filter(send -> !TraceEvent.PLAYED.equals(send.at()))
+        .filter(send -> send.at() != Location.Scripted.BY_TEST)
         .distinct()
         .collect(
             groupingBy(
@@ -78,7 +79,7 @@ final class TaskLimitExplainer {
   }
 
   private static Finding blameSender(Finding violation, List<Send> sent, RunState run) {
-    String line = RunIndex.mostCommonLine(sent);
+    Location line = RunIndex.mostCommonLine(sent);
     Send last =
         sent.stream()
             .filter(send -> line == null || line.equals(send.at()))

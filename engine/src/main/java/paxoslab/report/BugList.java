@@ -13,6 +13,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.util.LineWrap;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Location;
 
 /**
  * Formats the numbered list of bugs at the end of a test report. A {@link Mistake} is one bug with
@@ -164,7 +165,7 @@ record BugList(
       return sentence;
     }
     String headline = bugHeadline(bug);
-    String place = bug.line(hints);
+    String place = bug.line(hints).map(Location::toString).orElse("");
     String both = "%s (%s)".formatted(headline, place);
     return Brief.fitWords(place.isEmpty() || both.length() > width ? headline : both, width);
   }
@@ -201,8 +202,8 @@ record BugList(
    * both don't fit on one.
    */
   private List<String> sourceLocation(Mistake bug) {
-    String line = bug.line(hints);
-    if (line.isEmpty()) {
+    Location line = bug.line(hints).orElse(null);
+    if (line == null) {
       return List.of();
     }
     String place =

@@ -126,7 +126,7 @@ record Mistake(
     Mistake best = this;
     for (LessonResult test : preferFirstStep(lessons)) {
       Mistake other = shownBy(test);
-      boolean losesLine = other.line(Hints.FULL).isEmpty() && !best.line(Hints.FULL).isEmpty();
+      boolean losesLine = other.line(Hints.FULL).isEmpty() && best.line(Hints.FULL).isPresent();
       if (!losesLine && ScoredBug.bestExplainedFirst().compare(other, best) < 0) {
         best = other;
       }

@@ -3,11 +3,13 @@ package paxoslab.report;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Hints;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
 import paxoslab.trace.Finding;
+import paxoslab.wire.Location;
 
 /**
  * The violation of a hard rule in a test that only notes that rule. It doesn't fail the test, but
@@ -26,7 +28,8 @@ public record NotedViolation(String rule, String text, @Nullable String where, l
       for (Finding noted : run.notedViolations()) {
         byRule.putIfAbsent(
             noted.ruleId(),
-            new NotedViolation(noted.ruleId(), noted.text(), noted.line(), run.seed()));
+            new NotedViolation(
+                noted.ruleId(), noted.text(), Objects.toString(noted.line(), null), run.seed()));
       }
     }
     return List.copyOf(byRule.values());
@@ -39,6 +42,10 @@ public record NotedViolation(String rule, String text, @Nullable String where, l
    */
   public String describe(String test, Hints hints) {
     return "%s only notes \"%s\", but violates it: %s"
-        .formatted(test, rule, CodeLines.appendLocation(hints.redact(rule, text), where, hints));
+        .formatted(
+            test,
+            rule,
+            CodeLines.appendLocation(
+                hints.redact(rule, text), where == null ? null : Location.parse(where), hints));
   }
 }

@@ -103,7 +103,7 @@ public record Report(
     boolean unwritten = !mistakes.isEmpty() && mistakes.stream().allMatch(Mistake::isUnwritten);
     String file =
         unwritten
-            ? Place.parse(mistakes.get(0).finding().where()).map(graded::describeFile).orElse("")
+            ? Place.of(mistakes.get(0).finding().where()).map(graded::describeFile).orElse("")
             : "";
     String solution = file.isEmpty() ? graded.describeSolution() : file;
     return text(grading, mistakes, partialCredit(grading.results()) + remark, solution);

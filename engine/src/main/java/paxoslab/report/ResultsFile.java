@@ -119,7 +119,7 @@ public record ResultsFile(Path root, Function<LessonMethod, Optional<Path>> trac
     json.addProperty("severity", finding.severity().name().toLowerCase(Locale.ROOT));
     json.addProperty("text", finding.text());
     if (finding.where() != null) {
-      json.addProperty("where", finding.where());
+      json.addProperty("where", finding.where().toString());
     }
     if (finding.at() != TraceEvent.NONE) {
       json.addProperty("at", finding.at());

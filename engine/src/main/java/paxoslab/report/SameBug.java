@@ -12,7 +12,7 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
-import paxoslab.wire.Place;
+import paxoslab.wire.Location;
 
 /**
  * Heuristics for deciding that two violations come from the same bug. If any of them matches, the
@@ -160,10 +160,8 @@ enum SameBug {
         && (isSamePlace(a.where(), b.where()) || isSamePlace(a.line(), b.line()));
   }
 
-  private static boolean isSamePlace(@Nullable String first, @Nullable String second) {
-    return first != null
-        && second != null
-        && Place.withoutMethod(first).equals(Place.withoutMethod(second));
+  private static boolean isSamePlace(@Nullable Location first, @Nullable Location second) {
+    return first != null && second != null && first.isSameLineAs(second);
   }
 
   private static boolean violateRelatedRules(Finding a, Finding b) {

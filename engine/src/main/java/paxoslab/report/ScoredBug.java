@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
@@ -19,7 +20,7 @@ import paxoslab.rules.HostRules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.trace.Finding;
 import paxoslab.util.Phrases;
-import paxoslab.wire.Place;
+import paxoslab.wire.Location;
 
 /**
  * A bug in a solution, with the points that it costs. The report of {@code ./lab test} and a
@@ -68,9 +69,11 @@ public interface ScoredBug {
    * The student's line, such as {@code PaxosPeer.java:41}; empty if only the symptom is known, the
    * hint level hides it, or the description already names it.
    */
-  default String line(Hints hints) {
-    String where = isSymptom() ? null : finding().line();
-    return where == null || hints == Hints.NONE || isUnwritten() ? "" : Place.withoutMethod(where);
+  default Optional<Location> line(Hints hints) {
+    Location where = isSymptom() ? null : finding().line();
+    return where == null || hints == Hints.NONE || isUnwritten()
+        ? Optional.empty()
+        : Optional.of(where.withoutMethod());
   }
 
   /**

@@ -14,6 +14,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.bytecode.Refusal;
 import paxoslab.solution.bytecode.StackFrames;
 import paxoslab.util.Phrases;
+import paxoslab.wire.Location;
 
 /** Turns the failed tests of one JUnit run into the exceptions that JUnit reports. */
 public final class TestFailures {
@@ -41,8 +42,8 @@ public final class TestFailures {
     if (mistake.finding().violates(HostRules.REFUSED)) {
       return forbiddenCodeFailure(test, solution, stack);
     }
-    String line = mistake.isSymptom() ? null : mistake.finding().line();
-    List<String> places =
+    Location line = mistake.isSymptom() ? null : mistake.finding().line();
+    List<Location> places =
         line == null || report.hints() == Hints.NONE ? List.of() : stack.studentStackFrom(line);
     String trace =
         report.traces().apply(test).map(file -> ", " + report.again().name(file)).orElse("");
@@ -72,7 +73,7 @@ public final class TestFailures {
     return combined;
   }
 
-  private static Stream<StackTraceElement> frames(List<String> places, Solution solution) {
+  private static Stream<StackTraceElement> frames(List<Location> places, Solution solution) {
     return places.stream().flatMap(place -> StackFrames.at(place, solution.classes()).stream());
   }
 

@@ -16,6 +16,7 @@ import paxoslab.sim.Choices;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.wire.LineNote;
+import paxoslab.wire.Location;
 
 /**
  * Searches a failing run for nodes that compared two equal values with {@code ==} or {@code !=},
@@ -46,14 +47,14 @@ record CopiedValueSearch(LessonRunFactory runs, Effort effort, LessonMethod test
 
   /** Returns the violation with the comparisons among the run's first {@code maxEvents} events. */
   Finding explain(Finding failure, int maxEvents) {
-    List<Map.Entry<String, Integer>> comparisons =
+    List<Map.Entry<Location, Integer>> comparisons =
         nodesByLine(maxEvents).entrySet().stream().limit(MAX_LINES).toList();
     if (comparisons.isEmpty()) {
       return failure;
     }
     List<LineNote> notes =
         comparisons.stream().map(found -> new LineNote(found.getKey(), NOTE)).toList();
-    for (Map.Entry<String, Integer> found : comparisons) {
+    for (Map.Entry<Location, Integer> found : comparisons) {
       if (passesIfEquated(found.getKey(), Choices.recorded(trace.choiceValues()))
           && passesIfEquated(found.getKey(), Choices.seeded(trace.header().seed()))) {
         return withCause(failure, found.getKey(), found.getValue()).withNotes(notes);
@@ -65,7 +66,7 @@ record CopiedValueSearch(LessonRunFactory runs, Effort effort, LessonMethod test
     return located.withNotes(notes);
   }
 
-  private Finding withCause(Finding failure, String line, int node) {
+  private Finding withCause(Finding failure, Location line, int node) {
     String name = trace.header().nodes().get(node).name();
     List<Finding.Step> steps = failure.steps().stream().map(step -> step.blamed(false)).toList();
     String explanation =
@@ -81,7 +82,7 @@ record CopiedValueSearch(LessonRunFactory runs, Effort effort, LessonMethod test
   }
 
   /** The lines of such comparisons, each with the first node that made one there. */
-  private Map<String, Integer> nodesByLine(int maxEvents) {
+  private Map<Location, Integer> nodesByLine(int maxEvents) {
     Map<Integer, List<IsolatedPeer.Turn>> turnsByNode = new TreeMap<>();
     LessonRun run =
         runs.newReplay(test, trace.header().seed(), trace.choiceValues(), maxEvents)
@@ -90,9 +91,9 @@ record CopiedValueSearch(LessonRunFactory runs, Effort effort, LessonMethod test
         turnsByNode
             .computeIfAbsent(input.node(), node -> new ArrayList<>())
             .add(new IsolatedPeer.Turn(input.nowMicros(), input.stimulus())));
-    Map<String, Integer> nodesByLine = new LinkedHashMap<>();
+    Map<Location, Integer> nodesByLine = new LinkedHashMap<>();
     turnsByNode.forEach((node, turns) -> {
-      turns.add(0, new IsolatedPeer.Turn(0, new Stimulus.CompareCopies("")));
+      turns.add(0, new IsolatedPeer.Turn(0, new Stimulus.ReportCopies()));
       for (List<Effect> effects : run.replayAlone(node, turns)) {
         for (Effect effect : effects) {
           if (effect instanceof Effect.Located located && located.at() != null) {
@@ -104,11 +105,11 @@ record CopiedValueSearch(LessonRunFactory runs, Effort effort, LessonMethod test
     return nodesByLine;
   }
 
-  private boolean passesIfEquated(String line, Choices choices) {
+  private boolean passesIfEquated(Location line, Choices choices) {
     SeedRun run =
         runs.create(test, trace.header().seed(), choices, MAX_EXPERIMENT_EVENTS, ClassCopy.STOPPING)
             .withEffortMeter(effort::chargeExplanation)
-            .runMutated(new Stimulus.CompareCopies(line));
+            .runMutated(new Stimulus.EquateCopies(line));
     return run.passed() && run.events() < MAX_EXPERIMENT_EVENTS;
   }
 }

@@ -21,6 +21,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceDiff;
 import paxoslab.trace.TraceDiff.Difference;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 
 /**
  * Checks that a solution is deterministic, by repeating a run with the same seed and comparing the
@@ -119,7 +120,7 @@ final class DeterminismCheck {
     String text =
         "rerun with the same seed, event %d was \"%s\", now \"%s\"%s"
             .formatted(eventId, firstText, secondText, describeSuspects(suspects));
-    String where =
+    Location where =
         Stream.of(firstEvent, secondEvent)
             .flatMap(Optional::stream)
             .map(TraceEvent::at)

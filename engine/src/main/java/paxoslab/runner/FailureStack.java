@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.lab.HarnessCompiler;
 import paxoslab.sim.PeerFault;
 import paxoslab.solution.bytecode.StackFrames;
+import paxoslab.wire.Location;
 
 /**
  * Where the student's code and the test were when a run failed. They run in different tasks, so no
@@ -20,7 +21,7 @@ import paxoslab.solution.bytecode.StackFrames;
  *     an exception or got stuck; else empty
  * @param test the test's frames, innermost first; empty if the run failed outside the test method
  */
-public record FailureStack(List<String> student, List<StackTraceElement> test) {
+public record FailureStack(List<Location> student, List<StackTraceElement> test) {
   static final FailureStack NONE = new FailureStack(List.of(), List.of());
 
   /** The stack of a run that ended with this exception. */
@@ -47,7 +48,7 @@ public record FailureStack(List<String> student, List<StackTraceElement> test) {
   }
 
   /** The student's whole stack if this location is its innermost frame; else only this location. */
-  public List<String> studentStackFrom(String location) {
+  public List<Location> studentStackFrom(Location location) {
     return student.indexOf(location) == 0 ? student : List.of(location);
   }
 

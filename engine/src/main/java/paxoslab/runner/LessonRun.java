@@ -45,6 +45,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TruncatedTrace;
+import paxoslab.wire.Location;
 
 /**
  * One run of a graded test (a "lesson") against a solution, with one seed.
@@ -261,7 +262,7 @@ final class LessonRun implements ReplayableRun {
     }
     if (!solution.refusals().isEmpty()) {
       List<String> reasons = solution.refusals().stream().map(Object::toString).toList();
-      String firstForbiddenLine = solution.refusals().get(0).at();
+      Location firstForbiddenLine = solution.refusals().get(0).at();
       return Finding.of(HostRules.REFUSED, String.join("; ", reasons))
           .with(Facts.NONE.withValues(reasons, /* newExpected= */ List.of()))
           .shownBy(/* events= */ List.of(), firstForbiddenLine);

@@ -12,6 +12,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Location;
 
 /**
  * Describes a peer that behaved differently when it was replayed alone with the same inputs
@@ -40,7 +41,7 @@ final class SoloReplayViolation {
                 at,
                 abbreviate(describeEffect(eventText, trace, peer, difference.original())),
                 abbreviate(describeEffect(eventText, trace, peer, difference.replayed())));
-    String where =
+    Location where =
         Optional.ofNullable(sourceLine(difference.original()))
             .orElse(sourceLine(difference.replayed()));
     return Finding.of(HostRules.SOLO_REPLAY, text)
@@ -116,7 +117,7 @@ final class SoloReplayViolation {
     return "nothing more";
   }
 
-  private static @Nullable String sourceLine(@Nullable Effect effect) {
+  private static @Nullable Location sourceLine(@Nullable Effect effect) {
     if (effect instanceof Effect.SendRequest send) {
       return send.at();
     } else if (effect instanceof Effect.SendReply reply) {

@@ -17,6 +17,7 @@ import paxoslab.sim.World;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -56,7 +57,7 @@ public final class HostViolations {
    * The line that the fault names, or the line at which the peer began its latest wait. A wrong
    * answer of status has no line: a task that happens to wait then has no part in it.
    */
-  private static @Nullable String line(PeerFault fault, RunIndex run, Host host, long nowMicros) {
+  private static @Nullable Location line(PeerFault fault, RunIndex run, Host host, long nowMicros) {
     if (fault.fault().cause() == Cause.NO_HANDLER) {
       // The receiver ran no line, so name the sender's.
       return run.event(fault.at()).flatMap(run::request).map(TraceEvent::at).orElse(null);

@@ -8,6 +8,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 import paxoslab.host.WaitingTask;
+import paxoslab.wire.Location;
 
 /**
  * Counts <em>idle wake-ups</em>, in which a task only sleeps again, and finds a loop that polls too
@@ -39,7 +40,7 @@ public final class PollingMeter {
    * @param event one of its wake-ups
    * @param line where it sleeps; null if it consists of callbacks, or the line is hidden
    */
-  public record FastLoop(int node, int event, long sleepMicros, @Nullable String line) {}
+  public record FastLoop(int node, int event, long sleepMicros, @Nullable Location line) {}
 
   private record Timer(int node, int number) {}
 
@@ -124,7 +125,7 @@ public final class PollingMeter {
     }
   }
 
-  private @Nullable String lineOfNewWait(int node) {
+  private @Nullable Location lineOfNewWait(int node) {
     List<WaitingTask> waiting = world.hosts.get(node).waiting();
     if (waiting.isEmpty()) {
       return null;

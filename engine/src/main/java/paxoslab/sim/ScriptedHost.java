@@ -13,7 +13,7 @@ import paxoslab.host.Host;
 import paxoslab.host.Stimulus;
 import paxoslab.host.Task;
 import paxoslab.host.WaitingTask;
-import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 
 /** Hosts a node that the test scripts. It runs no student code, tasks or timers. */
 final class ScriptedHost implements Host {
@@ -39,7 +39,7 @@ final class ScriptedHost implements Host {
   Effect.SendRequest call(int to, Request<?> request, Consumer<Record> listener) {
     int call = nextCall++;
     listeners.put(call, listener);
-    return new Effect.SendRequest(call, to, request, TraceEvent.PLAYED);
+    return new Effect.SendRequest(call, to, request, Location.Scripted.BY_TEST);
   }
 
   @Override
@@ -47,7 +47,7 @@ final class ScriptedHost implements Host {
     if (stimulus instanceof Stimulus.Deliver arrived) {
       Record reply = handler.apply(arrived.request());
       if (reply != null) {
-        effects.add(new Effect.SendReply(arrived.delivery(), reply, TraceEvent.PLAYED));
+        effects.add(new Effect.SendReply(arrived.delivery(), reply, Location.Scripted.BY_TEST));
       }
     } else if (stimulus instanceof Stimulus.ReplyArrived arrived) {
       Consumer<Record> listener = listeners.remove(arrived.call());

@@ -15,6 +15,8 @@ import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 import paxoslab.guard.Guard;
 import paxoslab.solution.bytecode.CompiledClasses;
+import paxoslab.wire.Location;
+import paxoslab.wire.Place;
 
 /**
  * Indexes the fields, methods and types that each line of a solution mentions. It reads class
@@ -22,7 +24,7 @@ import paxoslab.solution.bytecode.CompiledClasses;
  */
 public final class LineNames {
   /** The names that each line mentions, in lower case. A key looks like {@code Server.java:12}. */
-  private final Map<String, List<String>> namesByLine = new HashMap<>();
+  private final Map<Location, List<String>> namesByLine = new HashMap<>();
 
   private final Set<String> solutionClasses;
 
@@ -54,13 +56,13 @@ public final class LineNames {
    *   <li>{@code a & b} requires both queries to match.
    * </ul>
    */
-  public boolean mentions(String line, String query) {
+  public boolean mentions(Location line, String query) {
     List<String> names = namesByLine.getOrDefault(line, List.of());
     return Stream.of(query.toLowerCase(Locale.ROOT).split(" & "))
         .allMatch(part -> names.stream().anyMatch(name -> name.contains(part)));
   }
 
-  private void add(String line, String name) {
+  private void add(Location line, String name) {
     namesByLine
         .computeIfAbsent(line, unused -> new ArrayList<>())
         .add(name.toLowerCase(Locale.ROOT));
@@ -87,17 +89,18 @@ public final class LineNames {
 
   private final class MethodIndexer extends MethodVisitor {
     private final String file;
-    private String line = "";
+    private Location line;
 
     /**
      * The line that precedes each label. For the label at which a local variable's scope begins,
      * that is the line that initializes it.
      */
-    private final Map<Label, String> lineBefore = new HashMap<>();
+    private final Map<Label, Location> lineBefore = new HashMap<>();
 
     MethodIndexer(String file) {
       super(Opcodes.ASM9);
       this.file = file;
+      this.line = new Location.Unnumbered(file);
     }
 
     @Override
@@ -107,7 +110,7 @@ public final class LineNames {
 
     @Override
     public void visitLineNumber(int number, Label start) {
-      line = file + ":" + number;
+      line = new Place(file, number);
     }
 
     @Override
@@ -131,7 +134,7 @@ public final class LineNames {
     @Override
     public void visitLocalVariable(
         String name, String descriptor, String signature, Label start, Label end, int index) {
-      add(lineBefore.getOrDefault(start, ""), name + "=");
+      add(lineBefore.getOrDefault(start, new Location.Unnumbered(file)), name + "=");
     }
   }
 }

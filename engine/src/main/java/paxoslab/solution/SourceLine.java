@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
+import paxoslab.wire.Location;
 import paxoslab.wire.Place;
 
 /** Looks up the source code at a location such as {@code PaxosPeer.start, PaxosPeer.java:41}. */
@@ -16,8 +17,8 @@ public final class SourceLine {
    *
    * @param files texts by file name
    */
-  public static Optional<String> at(String location, Map<String, String> files) {
-    return Place.parse(location).flatMap(place -> at(place, files));
+  public static Optional<String> at(Location location, Map<String, String> files) {
+    return Place.of(location).flatMap(place -> at(place, files));
   }
 
   private static Optional<String> at(Place place, Map<String, String> files) {
@@ -32,8 +33,8 @@ public final class SourceLine {
   }
 
   /** The source line at a place, followed by the lines that continue a condition in it. */
-  public static Optional<String> withCondition(String location, Map<String, String> files) {
-    Place place = Place.parse(location).orElse(null);
+  public static Optional<String> withCondition(Location location, Map<String, String> files) {
+    Place place = Place.of(location).orElse(null);
     if (place == null) {
       return Optional.empty();
     }

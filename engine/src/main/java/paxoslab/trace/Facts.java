@@ -3,6 +3,7 @@ package paxoslab.trace;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import paxoslab.wire.Location;
 
 /**
  * Structured data about a violation ({@link Finding}), so that the code that groups and draws
@@ -172,7 +173,7 @@ public record Facts(
      * @param amount negative for an allowance that the test subtracts
      * @param repeats the requests that their sender had already sent to the same receiver
      */
-    public record Row(String type, @Nullable String line, long amount, long repeats) {}
+    public record Row(String type, @Nullable Location line, long amount, long repeats) {}
 
     public Budget {
       rows = List.copyOf(rows);

@@ -22,6 +22,7 @@ import paxoslab.rules.ViolatedRule.Declared;
 import paxoslab.rules.ViolationCause;
 import paxoslab.rules.ViolationCause.EarlierViolation;
 import paxoslab.wire.LineNote;
+import paxoslab.wire.Location;
 
 /**
  * A rule was broken.
@@ -48,7 +49,7 @@ public record Finding(
     int peer,
     String text,
     List<Integer> evidence,
-    @Nullable String where,
+    @Nullable Location where,
     @Nullable ViolationCause cause,
     List<Integer> marks,
     List<Step> steps,
@@ -79,7 +80,7 @@ public record Finding(
    * @param line the student's line in this step, if one is closer to the mistake than the finding's
    */
   public record Step(
-      int event, String text, String label, boolean blamed, Clue clue, @Nullable String line) {
+      int event, String text, String label, boolean blamed, Clue clue, @Nullable Location line) {
     public Step(int event, String text) {
       this(event, text, "");
     }
@@ -304,7 +305,7 @@ public record Finding(
   }
 
   /** The same with its proof and the student's line. */
-  public Finding shownBy(List<Integer> events, @Nullable String line) {
+  public Finding shownBy(List<Integer> events, @Nullable Location line) {
     return edit(it -> {
       it.evidence = events;
       it.where = line;
@@ -361,7 +362,7 @@ public record Finding(
   }
 
   /** Adds the reason for quoting a line. Reporting another line removes all reasons. */
-  public Finding withNote(@Nullable String line, String reason) {
+  public Finding withNote(@Nullable Location line, String reason) {
     return line == null ? this : withNotes(List.of(new LineNote(line, reason)));
   }
 
@@ -391,7 +392,7 @@ public record Finding(
     int peer = peer();
     String text = text();
     List<Integer> evidence = evidence();
-    @Nullable String where = where();
+    @Nullable Location where = where();
     @Nullable ViolationCause cause = cause();
     List<Integer> marks = marks();
 
@@ -413,7 +414,7 @@ public record Finding(
   }
 
   /** The same with the line of its blamed step, which then needs no clue. */
-  public Finding blaming(@Nullable String line) {
+  public Finding blaming(@Nullable Location line) {
     Step old = blamed().orElseThrow();
     Step found = new Step(old.event, old.text, old.label, true, Clue.NONE, line);
     return saying(text, steps.stream().map(step -> step.equals(old) ? found : step).toList());
@@ -423,9 +424,9 @@ public record Finding(
    * The line that a student should read first. Only some runs are searched for it, so it is {@link
    * #where} that tells whether two findings are one mistake.
    */
-  public @Nullable String line() {
-    String line = blamed().map(Step::line).orElse(where);
-    return TraceEvent.PLAYED.equals(line) ? null : line;
+  public @Nullable Location line() {
+    Location line = blamed().map(Step::line).orElse(where);
+    return line == Location.Scripted.BY_TEST ? null : line;
   }
 
   /** The same for readers who may not know which code ran. */
@@ -459,7 +460,7 @@ public record Finding(
       int peer,
       String text,
       List<Integer> evidence,
-      @Nullable String where) {
+      @Nullable Location where) {
     this(
         rule,
         severity,

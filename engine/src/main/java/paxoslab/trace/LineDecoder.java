@@ -2,6 +2,7 @@ package paxoslab.trace;
 
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,7 @@ import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.LineNote;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -48,6 +50,9 @@ final class LineDecoder {
   private static final int MAX_VERSION = Header.DISKS;
 
   private final int nodeCount;
+
+  /** By their texts, because most events share a few lines. */
+  private final Map<String, Location> sourceLines = new HashMap<>();
 
   /**
    * True for a trace of Paxos or its key-value store. Their operations are known, so an operation's
@@ -135,7 +140,7 @@ final class LineDecoder {
         line.has("peer") ? readNodeIndex(line, "peer") : TraceEvent.NONE,
         line.string("text"),
         line.list("evidence", JsonValue::intValue),
-        line.stringOrNull("where"),
+        readLocation(line, "where"),
         line.has("cause") ? ViolationCause.withId(line.string("cause")) : null,
         line.list("marks", JsonValue::intValue),
         line.objects("steps", LineDecoder::readStep),
@@ -177,7 +182,7 @@ final class LineDecoder {
       rows.add(
           new Budget.Row(
               row.string("type"),
-              row.stringOrNull("line"),
+              readLocation(row, "line"),
               row.longValue("amount"),
               row.longValue("repeats")));
     }
@@ -201,7 +206,9 @@ final class LineDecoder {
 
   private static Origin readOrigin(JsonValue origin) throws TraceFormatException {
     List<LineNote> notes =
-        origin.objects("notes", note -> new LineNote(note.string("line"), note.string("text")));
+        origin.objects(
+            "notes",
+            note -> new LineNote(Location.parse(note.string("line")), note.string("text")));
     return new Origin(
         origin.isTrue("proved"),
         origin.intOrDefault("event", TraceEvent.NONE),
@@ -217,7 +224,7 @@ final class LineDecoder {
         step.stringOrEmpty("label"),
         step.isTrue("blamed"),
         Finding.Clue.NONE,
-        step.stringOrNull("line"));
+        readLocation(step, "line"));
   }
 
   private static Severity readSeverity(JsonValue line) throws TraceFormatException {
@@ -431,15 +438,6 @@ final class LineDecoder {
     return earlierId;
   }
 
-  /**
-   * Reads the event's line in the student's code, or returns null. The string is interned, because
-   * most events share a few lines.
-   */
-  private static @Nullable String readSourceLine(JsonValue line) throws TraceFormatException {
-    String sourceLine = line.stringOrNull("at");
-    return sourceLine == null ? null : sourceLine.intern();
-  }
-
   /** Reads the name of an operation. In a Paxos trace, it must be one of the given names. */
   private String readOperation(JsonValue line, String... paxosOperations)
       throws TraceFormatException {
@@ -448,5 +446,17 @@ final class LineDecoder {
       throw op.notOneOfError(List.of(paxosOperations));
     }
     return op.string().intern();
+  }
+
+  /** Reads the event's line in the student's code, or returns null. */
+  private @Nullable Location readSourceLine(JsonValue line) throws TraceFormatException {
+    String text = line.stringOrNull("at");
+    return text == null ? null : sourceLines.computeIfAbsent(text, Location::parse);
+  }
+
+  private static @Nullable Location readLocation(JsonValue object, String field)
+      throws TraceFormatException {
+    String text = object.stringOrNull(field);
+    return text == null ? null : Location.parse(text);
   }
 }

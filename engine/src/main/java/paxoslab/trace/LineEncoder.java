@@ -36,6 +36,7 @@ import paxoslab.trace.TraceEvent.Timer;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
 import paxoslab.wire.LineNote;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -124,7 +125,7 @@ final class LineEncoder {
     }
     text("text", finding.text());
     key("evidence").append(finding.evidence().toString().replace(" ", ""));
-    textOrNothing("where", finding.where());
+    location("where", finding.where());
     ViolationCause cause = finding.cause();
     if (cause != null) {
       text("cause", cause.id());
@@ -164,7 +165,7 @@ final class LineEncoder {
     key("rows").append('[');
     for (Budget.Row row : budget.rows()) {
       JsonText.next(out).append('{');
-      text("type", row.type()).textOrNothing("line", row.line());
+      text("type", row.type()).location("line", row.line());
       number("amount", row.amount()).number("repeats", row.repeats()).end();
     }
     out.append(']');
@@ -189,7 +190,7 @@ final class LineEncoder {
         key("notes").append('[');
         for (LineNote note : origin.notes()) {
           JsonText.next(out).append('{');
-          text("line", note.line()).text("text", note.text()).end();
+          location("line", note.line()).text("text", note.text()).end();
         }
         out.append(']');
       }
@@ -203,7 +204,7 @@ final class LineEncoder {
       for (Finding.Step step : steps) {
         JsonText.next(out).append('{');
         number("event", step.event()).text("text", step.text());
-        textUnlessEmpty("label", step.label()).textOrNothing("line", step.line());
+        textUnlessEmpty("label", step.label()).location("line", step.line());
         flag("blamed", step.blamed()).end();
       }
       out.append(']');
@@ -242,7 +243,7 @@ final class LineEncoder {
     }
     reference("cause", event.cause());
     // The student's line is not part of the comparable form.
-    return comparable ? end() : textOrNothing("at", event.at()).end();
+    return comparable ? end() : location("at", event.at()).end();
   }
 
   private void note(TraceEvent.Note note) {
@@ -323,6 +324,10 @@ final class LineEncoder {
     } else {
       textOrNothing(name, (String) value);
     }
+  }
+
+  private LineEncoder location(String key, @Nullable Location location) {
+    return location == null ? this : text(key, location.toString());
   }
 
   private LineEncoder begin() {

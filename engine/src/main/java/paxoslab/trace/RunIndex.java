@@ -14,6 +14,7 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 
 /**
  * Links a run's message events: which request an event belongs to, where it arrived, what the reply
@@ -175,7 +176,7 @@ public class RunIndex {
   }
 
   /** Returns the source line at which most of these events happened, or null if none has a line. */
-  public static @Nullable String mostCommonLine(List<? extends TraceEvent> events) {
+  public static @Nullable Location mostCommonLine(List<? extends TraceEvent> events) {
     return events.stream()
         .map(TraceEvent::at)
         .filter(Objects::nonNull)

@@ -7,6 +7,7 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.api.Request;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -18,12 +19,6 @@ import paxoslab.wire.Value;
 public sealed interface TraceEvent {
   /** No event, no instance, no peer. */
   int NONE = -1;
-
-  /**
-   * The line of what a node sends while the test scripts it: none of the student's code runs. Saved
-   * traces hold these words, and invariants skip such messages.
-   */
-  String PLAYED = "played by the lesson";
 
   int id();
 
@@ -40,7 +35,7 @@ public sealed interface TraceEvent {
   }
 
   /** The student's line, or null. */
-  default @Nullable String at() {
+  default @Nullable Location at() {
     return null;
   }
 
@@ -62,7 +57,7 @@ public sealed interface TraceEvent {
   }
 
   /** {@code start(seq, value)}: the peer is asked to propose a value. */
-  record Start(int id, long t, int peer, int seq, Value value, int cause, @Nullable String at)
+  record Start(int id, long t, int peer, int seq, Value value, int cause, @Nullable Location at)
       implements PeerCall {
     /** A test's call. */
     public Start(int id, long t, int peer, int seq, Value value) {
@@ -71,7 +66,7 @@ public sealed interface TraceEvent {
   }
 
   /** {@code done(seq)}: the application no longer needs the instances up to {@code seq}. */
-  record Done(int id, long t, int peer, int seq, int cause, @Nullable String at)
+  record Done(int id, long t, int peer, int seq, int cause, @Nullable Location at)
       implements PeerCall {
     /** A test's call. */
     public Done(int id, long t, int peer, int seq) {
@@ -124,7 +119,7 @@ public sealed interface TraceEvent {
       Fate fate,
       @Nullable Value value,
       int cause,
-      @Nullable String at)
+      @Nullable Location at)
       implements PeerAnswer {
     /** True if the peer reports a decision. */
     public boolean isChosen() {
@@ -133,11 +128,11 @@ public sealed interface TraceEvent {
   }
 
   /** The answer to {@code min()}. */
-  record MinIs(int id, long t, int peer, int number, int cause, @Nullable String at)
+  record MinIs(int id, long t, int peer, int number, int cause, @Nullable Location at)
       implements PeerAnswer {}
 
   /** The answer to {@code max()}. */
-  record MaxIs(int id, long t, int peer, int number, int cause, @Nullable String at)
+  record MaxIs(int id, long t, int peer, int number, int cause, @Nullable Location at)
       implements PeerAnswer {}
 
   /**
@@ -150,7 +145,7 @@ public sealed interface TraceEvent {
 
   /** A request leaves its sender; {@code rpc} numbers the call. */
   record Send(
-      int id, long t, int rpc, int from, int to, Request<?> msg, int cause, @Nullable String at)
+      int id, long t, int rpc, int from, int to, Request<?> msg, int cause, @Nullable Location at)
       implements TraceEvent {
     @Override
     public int peer() {
@@ -164,7 +159,7 @@ public sealed interface TraceEvent {
    * @param msg a PrepareReply, AcceptReply, ChooseReply or SeqReply
    */
   record Reply(
-      int id, long t, int rpc, int from, int to, Record msg, int cause, @Nullable String at)
+      int id, long t, int rpc, int from, int to, Record msg, int cause, @Nullable Location at)
       implements TraceEvent {
     @Override
     public int peer() {
@@ -248,7 +243,7 @@ public sealed interface TraceEvent {
       @Nullable String name,
       @Nullable Value value,
       int cause,
-      @Nullable String at)
+      @Nullable Location at)
       implements TraceEvent {}
 
   /** What happens on a disk. */
@@ -280,7 +275,7 @@ public sealed interface TraceEvent {
       @Nullable String name,
       @Nullable Value value,
       int cause,
-      @Nullable String at)
+      @Nullable Location at)
       implements TraceEvent {
 
     public boolean isClaim() {

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import paxoslab.rules.HostRules;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
@@ -109,7 +110,7 @@ public final class TruncatedTrace {
             .orElse(Math.min(finding.at(), lastKeptId));
     List<Integer> keptEvidence =
         finding.evidence().stream().filter(id -> id <= lastKeptId).toList();
-    String sourceLine = finding.where();
+    Location sourceLine = finding.where();
     return finding.at(eventId, finding.peer()).shownBy(keptEvidence, sourceLine);
   }
 

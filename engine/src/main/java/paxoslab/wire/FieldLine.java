@@ -5,4 +5,4 @@ package paxoslab.wire;
  *
  * @param removes true if it removes elements from the field, false if it stores something there
  */
-public record FieldLine(String line, boolean removes) {}
+public record FieldLine(Location line, boolean removes) {}

@@ -6,4 +6,4 @@ package paxoslab.wire;
  * @param line a location such as {@code Peer.java:41}
  * @param text what happened there, such as {@code s0's handler waits here}
  */
-public record LineNote(String line, String text) {}
+public record LineNote(Location line, String text) {}

@@ -19,6 +19,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -71,7 +72,14 @@ public final class TraceBuilder {
   public TraceBuilder chosen(int peer, String value) {
     return add(
         new TraceEvent.StatusIs(
-            next(), now(), peer, seq, Fate.CHOSEN, text(value), cause, "PaxosPeer.java:60"));
+            next(),
+            now(),
+            peer,
+            seq,
+            Fate.CHOSEN,
+            text(value),
+            cause,
+            Location.parse("PaxosPeer.java:60")));
   }
 
   public TraceBuilder pending(int peer) {
@@ -87,12 +95,15 @@ public final class TraceBuilder {
   }
 
   public TraceBuilder min(int peer, int number) {
-    return add(new TraceEvent.MinIs(next(), now(), peer, number, cause, "PaxosPeer.java:65"));
+    return add(
+        new TraceEvent.MinIs(
+            next(), now(), peer, number, cause, Location.parse("PaxosPeer.java:65")));
   }
 
   public TraceBuilder max(int peer, int number) {
     return add(
-        new TraceEvent.MaxIs(next(), now(), peer, number, TraceEvent.NONE, "PaxosPeer.java:70"));
+        new TraceEvent.MaxIs(
+            next(), now(), peer, number, TraceEvent.NONE, Location.parse("PaxosPeer.java:70")));
   }
 
   /** A timer of this peer ends: a stimulus that says nothing. */
@@ -149,7 +160,8 @@ public final class TraceBuilder {
   public int send(int from, int to, Request<?> msg) {
     int rpc = sends.size();
     TraceEvent.Send send =
-        new TraceEvent.Send(next(), now(), rpc, from, to, msg, cause, "PaxosPeer.java:10");
+        new TraceEvent.Send(
+            next(), now(), rpc, from, to, msg, cause, Location.parse("PaxosPeer.java:10"));
     sends.put(rpc, send);
     add(send);
     return rpc;
@@ -190,7 +202,7 @@ public final class TraceBuilder {
             send.from(),
             msg,
             delivers.get(rpc),
-            "PaxosPeer.java:" + (msg instanceof PrepareReply ? 80 : 88)));
+            Location.parse("PaxosPeer.java:" + (msg instanceof PrepareReply ? 80 : 88))));
   }
 
   public TraceBuilder promise(int rpc, int na, String va) {

@@ -16,6 +16,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 
 class ExplanationTest {
   private static final Heading A07 =
@@ -135,9 +136,11 @@ class ExplanationTest {
     RunIndex index = new RunIndex(trace.events());
 
     assertThat(LineLabel.choose(broken, index)).isEqualTo(LineLabel.DETECTED);
-    assertThat(LineLabel.choose(broken.shownBy(broken.evidence(), "Log.java:5"), index))
+    assertThat(
+            LineLabel.choose(
+                broken.shownBy(broken.evidence(), Location.parse("Log.java:5")), index))
         .isEqualTo(LineLabel.RELATED);
-    assertThat(broken.shownBy(broken.evidence(), TraceEvent.PLAYED).line()).isNull();
+    assertThat(broken.shownBy(broken.evidence(), Location.Scripted.BY_TEST).line()).isNull();
 
     Finding kept =
         Finding.of(Rules.VALUES_RELEASED, "p1 still holds it.")
@@ -334,11 +337,11 @@ class ExplanationTest {
     int promise = broken.marks().get(0);
     Finding blamed =
         broken.saying(broken.text(), List.of(new Finding.Step(promise, "promises").blamed(true)));
-    String own = new RunIndex(trace.events()).event(promise).orElseThrow().at();
+    Location own = new RunIndex(trace.events()).event(promise).orElseThrow().at();
 
     assertThat(Explanation.of(blamed.blaming(own), trace, A07).where())
         .contains("(event " + promise + ")");
-    assertThat(Explanation.of(blamed.blaming("Log.java:5"), trace, A07).where())
+    assertThat(Explanation.of(blamed.blaming(Location.parse("Log.java:5")), trace, A07).where())
         .contains("(leading to event " + promise + ")");
 
     Finding.Step last = new Finding.Step(broken.at(), "accepts").blamed(true);
@@ -354,8 +357,10 @@ class ExplanationTest {
         run.prepare(0, 0, 3).prepare(0, 1, 3).prepare(2, 1, 5).accept(0, 1, 3, "a").trace();
     Finding broken = first(trace);
     int arrival = broken.marks().get(0) - 1;
-    Finding atArrival = broken.at(arrival, 1).shownBy(List.of(arrival), "Log.java:5");
-    Finding replaced = broken.lineRanAt(arrival).shownBy(broken.evidence(), "Log.java:5").proved();
+    Finding atArrival =
+        broken.at(arrival, 1).shownBy(List.of(arrival), Location.parse("Log.java:5"));
+    Finding replaced =
+        broken.lineRanAt(arrival).shownBy(broken.evidence(), Location.parse("Log.java:5")).proved();
     Finding.Step step = new Finding.Step(arrival, "is asked").blamed(true);
     Finding unsearched = broken.saying(broken.text(), List.of(step));
 
@@ -375,7 +380,8 @@ class ExplanationTest {
   }
 
   private static String searched(Finding finding, Finding.Step blamed, Trace trace) {
-    Finding found = finding.saying(finding.text(), List.of(blamed)).blaming("Log.java:5");
+    Finding found =
+        finding.saying(finding.text(), List.of(blamed)).blaming(Location.parse("Log.java:5"));
     return Explanation.of(found, trace, A07).where();
   }
 }

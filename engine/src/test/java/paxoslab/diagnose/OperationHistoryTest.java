@@ -15,6 +15,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 
 class OperationHistoryTest {
   private static final int CLIENT = 2;
@@ -36,9 +37,13 @@ class OperationHistoryTest {
 
   private void send(int server, PutArgs request, KvResult result) {
     int id = events.size();
-    add(new TraceEvent.Send(id, 0, id, CLIENT, server, request, 0, "C:" + request.opId()));
+    add(
+        new TraceEvent.Send(
+            id, 0, id, CLIENT, server, request, 0, Location.parse("C:" + request.opId())));
     add(new TraceEvent.Deliver(id + 1, 0, id, CLIENT, server, id));
-    add(new TraceEvent.Reply(id + 2, 0, id, server, CLIENT, new PutReply(result), id + 1, "S:1"));
+    add(
+        new TraceEvent.Reply(
+            id + 2, 0, id, server, CLIENT, new PutReply(result), id + 1, Location.parse("S:1")));
     add(new TraceEvent.DeliverReply(id + 3, 0, id, server, CLIENT, id + 2));
   }
 

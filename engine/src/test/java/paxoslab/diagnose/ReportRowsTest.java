@@ -19,6 +19,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Why;
+import paxoslab.wire.Location;
 
 /** A report's rows and labels claim no more than the trace shows. */
 class ReportRowsTest {
@@ -27,7 +28,8 @@ class ReportRowsTest {
   private final TraceBuilder run = TraceBuilder.peers(3);
 
   private Explanation explain(RuleEntry rule, String text, List<Integer> evidence) {
-    Finding finding = Finding.of(rule, text).at(run.last(), 1).shownBy(evidence, "Peer.java:7");
+    Finding finding =
+        Finding.of(rule, text).at(run.last(), 1).shownBy(evidence, Location.parse("Peer.java:7"));
     return Explanation.of(finding, run.trace(), HEADING);
   }
 
@@ -206,7 +208,7 @@ class ReportRowsTest {
     int arrival = run.deliver(prepare).last();
     int reply = run.promise(prepare, -1, null).last();
     RunIndex index = new RunIndex(run.trace().events());
-    String line = index.event(reply).orElseThrow().at();
+    Location line = index.event(reply).orElseThrow().at();
     Finding broken = Finding.of(Rules.LESSON, "Broken.").shownBy(List.of(arrival, reply), line);
     Finding atReply = broken.at(reply, 1);
 
@@ -289,7 +291,7 @@ class ReportRowsTest {
   void exceptionIsNotPlacedAtAnEarlierSendFromTheSameLine() {
     run.sendPrepare(1, 0, 4);
     int sent = run.last();
-    String line = new RunIndex(run.trace().events()).event(sent).orElseThrow().at();
+    Location line = new RunIndex(run.trace().events()).event(sent).orElseThrow().at();
     Finding thrown =
         Finding.of(HostRules.EXCEPTION_ESCAPED, "Thrown.").at(sent, 1).shownBy(List.of(sent), line);
 

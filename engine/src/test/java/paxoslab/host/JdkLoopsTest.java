@@ -65,7 +65,7 @@ class JdkLoopsTest {
               StuckTaskException.class,
               stuck -> {
                 assertThat(stuck.why().rule()).isEqualTo(HostRules.BUSY_LOOP);
-                assertThat(stuck.why().where()).endsWith(PeerSource.here(code));
+                assertThat(stuck.why().where()).asString().endsWith(PeerSource.here(code));
               });
       assertThat(
               ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class)
@@ -97,7 +97,7 @@ class JdkLoopsTest {
           .singleElement()
           .satisfies(fault -> {
             assertThat(fault.cause()).isEqualTo(Cause.MEMORY_FILLED);
-            assertThat(fault.where()).endsWith(PeerSource.here(code));
+            assertThat(fault.where()).asString().endsWith(PeerSource.here(code));
           });
       stage.stop(List.of(host));
     }

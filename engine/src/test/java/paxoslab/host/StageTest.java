@@ -100,7 +100,7 @@ public class StageTest {
     try (Rig rig = new Rig(2, code)) {
       rig.play();
       Effect.Fault fault = rig.world().fault().fault();
-      assertThat(fault.where()).endsWith(PeerSource.here(code));
+      assertThat(fault.where()).asString().endsWith(PeerSource.here(code));
       assertThat(fault.stack()).hasSize(1);
     }
   }
@@ -256,7 +256,7 @@ public class StageTest {
               StuckTaskException.class,
               stuck -> {
                 assertThat(stuck.why().rule()).isEqualTo(HostRules.LOCK_HELD_WHILE_WAITING);
-                assertThat(stuck.why().where()).endsWith(PeerSource.here(code));
+                assertThat(stuck.why().where()).asString().endsWith(PeerSource.here(code));
               });
     }
   }
@@ -306,7 +306,7 @@ public class StageTest {
             assertThat(fault.rule()).isEqualTo(HostRules.RUN_LIMITS);
             // Which of the two limits it reaches first depends on the machine.
             assertThat(fault.text()).startsWith("the run takes up more than ");
-            assertThat(fault.where()).endsWith(PeerSource.here(code));
+            assertThat(fault.where()).asString().endsWith(PeerSource.here(code));
             assertThat(Cause.question(Optional.of(fault.rule()), fault.cause())).contains("keep");
           });
     }

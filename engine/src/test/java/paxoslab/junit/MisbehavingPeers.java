@@ -63,7 +63,10 @@ abstract class MisbehavingPeers {
       assertThat(failure.text()).contains(part);
     }
     if (c.code.contains("// here") || !c.construct.isEmpty()) {
-      assertThat(failure.where()).as(failure.toString()).endsWith(PeerSource.here(c.code));
+      assertThat(failure.where())
+          .as(failure.toString())
+          .asString()
+          .endsWith(PeerSource.here(c.code));
     }
     assertThat(failure.peer()).isBetween(-1, 1);
     assertThat(play(good).failure()).isEmpty();

@@ -61,7 +61,7 @@ class BlamedLineTest {
       unsearched = run.failure().orElseThrow();
       searched = runner.replay(method, run.trace()).failure().orElseThrow();
     }
-    int number = Integer.parseInt(searched.line().replaceFirst(".*:", ""));
+    int number = searched.line().place().orElseThrow().line();
     return files.get(file).lines().toList().get(number - 1);
   }
 

@@ -89,7 +89,7 @@ class ClaimsTest {
     Finding failure = run.failure().orElseThrow();
     assertThat(failure.ruleId()).isEqualTo(RULE);
     assertThat(failure.text()).contains("the leader", "\"s0\"", "\"s1\"");
-    assertThat(failure.where()).startsWith("StoreServer.java:");
+    assertThat(failure.where()).asString().startsWith("StoreServer.java:");
     assertThat(failure.evidence()).hasSize(2);
 
     Path file = folder.resolve("run.jsonl");

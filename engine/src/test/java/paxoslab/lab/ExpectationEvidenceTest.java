@@ -49,7 +49,7 @@ class ExpectationEvidenceTest {
             SERVER, "return acceptor.accept(args);", "return new AcceptReply(false, 0);", "H07");
 
     assertThat(type(judged(run))).endsWith("AcceptReply");
-    assertThat(judged(run).at()).startsWith(SERVER);
+    assertThat(judged(run).at()).asString().startsWith(SERVER);
   }
 
   @Test

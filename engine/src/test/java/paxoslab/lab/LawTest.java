@@ -30,6 +30,7 @@ import paxoslab.trace.TraceReader;
 import paxoslab.trace.TraceWriter;
 import paxoslab.wire.Decoder;
 import paxoslab.wire.Encoder;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /** Laws over messages of Paxos, because these need no lab. */
@@ -85,7 +86,7 @@ class LawTest {
           assertThat(finding.severity()).isEqualTo(Severity.HARD);
           assertThat(finding.at()).isEqualTo(run.last() - 1);
           assertThat(finding.marks()).containsExactly(first, run.last() - 1);
-          assertThat(finding.where()).isEqualTo("PaxosPeer.java:80");
+          assertThat(finding.where()).hasToString("PaxosPeer.java:80");
           assertThat(finding.ruleInWords().orElseThrow().sentence())
               .isEqualTo("A peer promises one ballot.");
         });
@@ -253,7 +254,9 @@ class LawTest {
         .extracting(Finding.Step::text)
         .containsExactly("p0 asks", "p1 answered");
     assertThat(finding.ruleInWords().orElseThrow().question()).isEqualTo("Why?");
-    assertThat(finding.where()).isEqualTo(sent.at()).isNotEqualTo("PaxosPeer.java:80");
+    assertThat(finding.where())
+        .isEqualTo(sent.at())
+        .isNotEqualTo(Location.parse("PaxosPeer.java:80"));
   }
 
   @Test

@@ -34,7 +34,7 @@ class MalformedMessagesTest {
 
     assertThat(failure.ruleId()).isEqualTo(HostRules.UNSENDABLE_VALUE.id());
     assertThat(failure.text()).contains("EntriesArgs", "entries");
-    assertThat(failure.line()).contains("RaftServer.java");
+    assertThat(failure.line()).asString().contains("RaftServer.java");
   }
 
   @Test

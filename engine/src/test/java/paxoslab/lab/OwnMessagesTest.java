@@ -132,7 +132,7 @@ class OwnMessagesTest {
         compile("record Ping(Object part) implements Request<Pong> {}", handlers, request);
     Finding failure = run(solution).failure().orElseThrow();
     assertThat(failure.text()).contains(says);
-    assertThat(failure.where()).endsWith(line);
+    assertThat(failure.where()).asString().endsWith(line);
   }
 
   @Test

@@ -23,6 +23,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceHash;
+import paxoslab.wire.Location;
 
 /** One server runs the student's code, and the test scripts the other. */
 @Tag("slow")
@@ -135,6 +136,7 @@ class PlayedServersTest {
     assertThat(events)
         .filteredOn(event -> event instanceof TraceEvent.Send && event.peer() == 1)
         .extracting(TraceEvent::at)
+        .map(Location::toString)
         .containsExactly("played by the lesson"); // as in released traces
     String hash = TraceHash.of(run.trace());
     assertThat(TraceHash.of(runner.replay(lesson("Y04"), run.trace()).trace())).isEqualTo(hash);

@@ -79,7 +79,7 @@ class ProvidedCodeTest {
 
     Finding failure = run(lab, store, REFERENCE, "J01").failure().orElseThrow();
     assertThat(failure.ruleId()).isEqualTo(HostRules.UNSENDABLE_VALUE.id());
-    assertThat(failure.where()).endsWith("StoreServer.java:" + line);
+    assertThat(failure.where()).asString().endsWith("StoreServer.java:" + line);
   }
 
   /** Nine servers poll through the master's log, faster than it decides on a lossy network. */

@@ -50,7 +50,7 @@ class ReportFactsTest {
             .failure()
             .orElseThrow();
 
-    assertThat(failure.where()).startsWith("ShardClient.java");
+    assertThat(failure.where()).asString().startsWith("ShardClient.java");
   }
 
   @Test

@@ -102,7 +102,7 @@ class SaveRestoreCheckTest {
   @Test
   void omittedDuplicateTableIsBlamedOnSaveAlthoughNoClientRetries() {
     Finding found = violation(omitsTable, CHECKED);
-    assertThat(found.where()).startsWith("Values.save, Values.java:");
+    assertThat(found.where()).asString().startsWith("Values.save, Values.java:");
     assertThat(found.text()).contains("Values.save", "Answer.value", "APPEND");
   }
 
@@ -113,7 +113,9 @@ class SaveRestoreCheckTest {
 
   @Test
   void failureAfterARealRestoreIsReportedAsTheSameBug() {
-    assertThat(violation(store(OMITS_VALUES), "J07").where()).startsWith("Values.save, ");
+    assertThat(violation(store(OMITS_VALUES), "J07").where())
+        .asString()
+        .startsWith("Values.save, ");
   }
 
   @Test
@@ -142,7 +144,7 @@ class SaveRestoreCheckTest {
   void ignoredPartOfASnapshotIsBlamedOnRestore() {
     Finding found =
         violation(store(values("latest.put(done.clientId(), done));", "{});")), CHECKED);
-    assertThat(found.where()).startsWith("Values.restore, ");
+    assertThat(found.where()).asString().startsWith("Values.restore, ");
     assertThat(found.text()).contains("State.latest", "Done[");
   }
 
@@ -156,7 +158,7 @@ class SaveRestoreCheckTest {
             values("case GET -> before;", "case GET -> cache.getOrDefault(key, before);"),
             values("return after;", "cache.put(key, after); return after;"));
     Finding found = violation(cached, CHECKED);
-    assertThat(found.where()).startsWith("Values.restore, ");
+    assertThat(found.where()).asString().startsWith("Values.restore, ");
     assertThat(found.text()).contains("lagging");
   }
 
@@ -167,7 +169,7 @@ class SaveRestoreCheckTest {
             store(values("latest.clear();", "saved.values().forEach(v -> v.key().charAt(9));")),
             CHECKED);
     assertThat(found.text()).contains("StringIndexOutOfBoundsException");
-    assertThat(found.where()).startsWith("Values.restore, ");
+    assertThat(found.where()).asString().startsWith("Values.restore, ");
   }
 
   @Test

@@ -166,7 +166,7 @@ class ServiceCostsTest {
         .as("the message that brought it, after a restart")
         .contains("old")
         .doesNotContain("older");
-    assertThat(found.where()).startsWith("LockServer.java:");
+    assertThat(found.where()).asString().startsWith("LockServer.java:");
     assertThat(LineLabel.choose(found, index))
         .as("the line need not have run")
         .isEqualTo(LineLabel.RELATED);
@@ -188,7 +188,7 @@ class ServiceCostsTest {
     assertThat(found.ruleId()).isEqualTo(LabRules.MESSAGE_BUDGET.id());
     assertThat(found.facts().budget().rows())
         .containsExactly(new Budget.Row("SwapArgs", found.where(), 2, 0));
-    assertThat(found.where()).startsWith("LockServer.java:");
+    assertThat(found.where()).asString().startsWith("LockServer.java:");
   }
 
   @Test

@@ -29,6 +29,7 @@ import paxoslab.sim.RecordedStimulus;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /** Instances 0 and 1 choose c0's append, 2 chooses c1's, and 3 a get that returns too much. */
@@ -43,7 +44,7 @@ class MisappliedOperationTest {
     Finding found = locate("a", "b", List.of("a", "aa", "aab", "aab")).orElseThrow();
 
     assertThat(found.cause()).isEqualTo(Cause.APPLIED_AGAIN);
-    assertThat(found.where()).isEqualTo(WRITES);
+    assertThat(found.where()).hasToString(WRITES);
     assertThat(events.get(found.blamed().orElseThrow().event()))
         .as("the turn in which that line ran")
         .matches(event -> event instanceof TraceEvent.StatusIs read && read.seq() == 1);
@@ -62,7 +63,7 @@ class MisappliedOperationTest {
     Finding found = CauseRanking.explain(run(early, "a", "b", List.of("a", "a", "b", "b")));
 
     assertThat(found.cause()).isEqualTo(Cause.WRITE_MISAPPLIED);
-    assertThat(found.where()).isEqualTo(WRITES);
+    assertThat(found.where()).hasToString(WRITES);
   }
 
   private Optional<Finding> locate(String first, String second, List<String> held) {
@@ -134,10 +135,10 @@ class MisappliedOperationTest {
         } else if (stimulus instanceof Stimulus.TimerFired fired) {
           int seq = fired.timer();
           value = held.get(seq);
-          effects.add(new Effect.StatusCalled(seq, Fate.CHOSEN, READS));
+          effects.add(new Effect.StatusCalled(seq, Fate.CHOSEN, Location.parse(READS)));
           List<String> lines = seq < held.size() - 1 ? List.of(READS, WRITES) : List.of(READS);
           if (stop < lines.size()) {
-            effects.add(new Effect.Stopped(lines.get(stop)));
+            effects.add(new Effect.Stopped(Location.parse(lines.get(stop))));
           }
         }
         all.add(effects);

@@ -25,6 +25,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /** p1 accepts "a" at ballot 3, writes a record, restarts, and reports nothing accepted. */
@@ -34,14 +35,14 @@ class RecordReaderTest {
 
   @Test
   void recordThatHoldsTheVoteLeadsToTheLineThatReadsIt() {
-    assertThat(explain(BALLOT, new Value.Text("a")).line()).isEqualTo(READS);
+    assertThat(explain(BALLOT, new Value.Text("a")).line()).hasToString(READS);
   }
 
   @Test
   void recordThatLacksTheValueLeadsToItsWrite() {
     Finding found = explain(BALLOT);
 
-    assertThat(found.line()).isEqualTo(found.where()).isNotEqualTo(READS);
+    assertThat(found.line()).isEqualTo(found.where()).isNotEqualTo(Location.parse(READS));
   }
 
   @Test
@@ -65,8 +66,9 @@ class RecordReaderTest {
             trace.header(),
             trace.events());
 
-    assertThat(explain(trace, late, restart, new Value.Scalar(4)).line()).isEqualTo(READS);
-    assertThat(explain(trace, late, restart, new Value.Scalar(-1)).line()).isNotEqualTo(READS);
+    assertThat(explain(trace, late, restart, new Value.Scalar(4)).line()).hasToString(READS);
+    assertThat(explain(trace, late, restart, new Value.Scalar(-1)).line())
+        .isNotEqualTo(Location.parse(READS));
   }
 
   @Test
@@ -109,7 +111,7 @@ class RecordReaderTest {
       List<List<Effect>> all = new ArrayList<>();
       for (Iterator<IsolatedPeer.Turn> turns = world.apply(all); turns.hasNext(); ) {
         boolean restarts = turns.next().stimulus() instanceof Stimulus.Restart;
-        all.add(restarts ? List.of(new Effect.DiskRead("vote", READS)) : List.of());
+        all.add(restarts ? List.of(new Effect.DiskRead("vote", Location.parse(READS))) : List.of());
       }
       return all;
     }

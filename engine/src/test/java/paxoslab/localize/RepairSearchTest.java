@@ -12,6 +12,7 @@ import paxoslab.host.IsolatedPeer;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
+import paxoslab.wire.Location;
 
 /** A repair that was found in one test is claimed for another only after a replay of that one. */
 class RepairSearchTest {
@@ -33,7 +34,7 @@ class RepairSearchTest {
 
     Finding other = explain(false);
 
-    assertThat(other.where()).isEqualTo(LINE);
+    assertThat(other.where()).hasToString(LINE);
     assertThat(other.origin().proved()).isFalse();
     assertThat(other.text()).isEqualTo(FAILURE.text());
   }
@@ -53,7 +54,7 @@ class RepairSearchTest {
     @Override
     public List<List<Effect>> replayAlone(
         int node, Function<List<List<Effect>>, Iterator<IsolatedPeer.Turn>> world) {
-      return List.of(List.of(new Effect.Passed(STEP, LINE)));
+      return List.of(List.of(new Effect.Passed(STEP, Location.parse(LINE))));
     }
   }
 }

@@ -60,7 +60,7 @@ class StallReportTest {
     Finding stall = stallOf(GoodPeer.but(BACKOFF, backoff));
 
     assertThat(stall.cause()).isEqualTo(Cause.LONG_SLEEP);
-    assertThat(stall.where()).isEqualTo(lineOf(BACKOFF));
+    assertThat(stall.where()).hasToString(lineOf(BACKOFF));
     assertThat(stall.text()).contains("777 s");
   }
 

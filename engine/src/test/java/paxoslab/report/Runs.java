@@ -16,6 +16,8 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
+import paxoslab.wire.Locations;
 
 /** Results of lessons that nobody played. */
 final class Runs {
@@ -63,12 +65,19 @@ final class Runs {
   }
 
   static Finding finding(String rule, String text, String where) {
-    return new Finding(ViolatedRule.withId(rule), Severity.HARD, 1, 0, text, List.of(), where);
+    return new Finding(
+        ViolatedRule.withId(rule), Severity.HARD, 1, 0, text, List.of(), Locations.of(where));
   }
 
   static Finding advice(String rule, String text) {
     return new Finding(
-        ViolatedRule.withId(rule), Severity.ADVICE, 1, 0, text, List.of(), "PaxosPeer.java:7");
+        ViolatedRule.withId(rule),
+        Severity.ADVICE,
+        1,
+        0,
+        text,
+        List.of(),
+        Location.parse("PaxosPeer.java:7"));
   }
 
   static SeedRun run(LessonMethod lesson, long seed, int events, Finding... findings) {

@@ -11,11 +11,13 @@ import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TextOnlyFindings;
+import paxoslab.wire.Location;
+import paxoslab.wire.Locations;
 
 class SameBugTest {
   private static Finding violation(String law, String text, String where) {
     RuleEntry rule = RuleEntry.ofLab(Severity.HARD, law, "A sentence.", "a source", "");
-    Finding finding = Finding.of(rule, text).shownBy(List.of(), where).by(rule);
+    Finding finding = Finding.of(rule, text).shownBy(List.of(), Locations.of(where)).by(rule);
     return TextOnlyFindings.inferFactsAndSummary(
         finding, TraceBuilder.peers(3).trace().header(), new RunIndex(List.of()));
   }
@@ -38,10 +40,14 @@ class SameBugTest {
 
   @Test
   void oneLoopIsOneBugWhicheverLimitEndsIt() {
-    Finding spins = Finding.of(HostRules.BUSY_LOOP, "spins").shownBy(List.of(), "KvServer.java:1");
+    Finding spins =
+        Finding.of(HostRules.BUSY_LOOP, "spins")
+            .shownBy(List.of(), Location.parse("KvServer.java:1"));
     Finding large = Finding.of(HostRules.RUN_LIMITS, "too large");
 
-    assertThat(SameBug.matches(large.shownBy(List.of(), "KvServer.java:1"), spins)).isTrue();
-    assertThat(SameBug.matches(large.shownBy(List.of(), "KvServer.java:2"), spins)).isFalse();
+    assertThat(SameBug.matches(large.shownBy(List.of(), Location.parse("KvServer.java:1")), spins))
+        .isTrue();
+    assertThat(SameBug.matches(large.shownBy(List.of(), Location.parse("KvServer.java:2")), spins))
+        .isFalse();
   }
 }

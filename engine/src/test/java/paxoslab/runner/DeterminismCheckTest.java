@@ -41,7 +41,7 @@ class DeterminismCheckTest {
                 + lineOf("int ballot(", 1)
                 + ": the default hash code of an object differs from run to run; number the objects"
                 + " yourself");
-    assertThat(failure.where()).isEqualTo("PaxosPeer.java:" + lineOf("new PrepareArgs(", 0));
+    assertThat(failure.where()).hasToString("PaxosPeer.java:" + lineOf("new PrepareArgs(", 0));
     assertThat(failure.evidence()).containsExactly(1);
     assertThat(failure.peer()).isZero();
   }
@@ -55,7 +55,7 @@ class DeterminismCheckTest {
     assertThat(failure.ruleId()).isEqualTo("deterministic");
     assertThat(failure.text())
         .containsPattern("fires on p0, at [\\d.]+ ms\", now \"a timer fires on p0");
-    assertThat(failure.where()).isEqualTo("PaxosPeer.java:" + lineOf(PROPOSE, 0));
+    assertThat(failure.where()).hasToString("PaxosPeer.java:" + lineOf(PROPOSE, 0));
   }
 
   @Test

@@ -47,7 +47,7 @@ class FilledMemoryTest {
 
       assertThat(full.cause()).isEqualTo(Cause.MEMORY_FILLED);
       assertThat(full.text()).contains(" 500 MB");
-      assertThat(full.where()).endsWith(PeerSource.here(code));
+      assertThat(full.where()).asString().endsWith(PeerSource.here(code));
     }
   }
 
@@ -71,7 +71,9 @@ class FilledMemoryTest {
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(PeerSource.peer(FILLS), pool);
       for (int test = 0; test < 6; test++) {
-        assertThat(play(runner).failure().orElseThrow().where()).endsWith(PeerSource.here(FILLS));
+        assertThat(play(runner).failure().orElseThrow().where())
+            .asString()
+            .endsWith(PeerSource.here(FILLS));
       }
 
       // This peer decides nothing, so the run lasts until the test stops waiting.
@@ -98,7 +100,9 @@ class FilledMemoryTest {
       assertThat(first.cause()).isEqualTo(Cause.MEMORY_FILLED);
       assertThat(first.where()).isNull();
 
-      assertThat(play(runner).failure().orElseThrow().where()).endsWith(PeerSource.here(FILLS));
+      assertThat(play(runner).failure().orElseThrow().where())
+          .asString()
+          .endsWith(PeerSource.here(FILLS));
     }
   }
 

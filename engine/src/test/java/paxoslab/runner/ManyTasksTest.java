@@ -61,7 +61,7 @@ class ManyTasksTest {
 
     assertThat(full.ruleId()).isEqualTo(HostRules.TASK_LEAK.id());
     assertThat(full.peer()).isZero();
-    assertThat(full.where()).endsWith("PaxosPeer.java:4");
+    assertThat(full.where()).asString().endsWith("PaxosPeer.java:4");
     assertThat(full.evidence()).as("a request and its arrival").hasSize(2);
   }
 
@@ -83,6 +83,6 @@ class ManyTasksTest {
 
     assertThat(full.ruleId()).isEqualTo(HostRules.TASK_LEAK.id());
     assertThat(full.peer()).isZero();
-    assertThat(full.where()).endsWith("PaxosPeer.java:4");
+    assertThat(full.where()).asString().endsWith("PaxosPeer.java:4");
   }
 }

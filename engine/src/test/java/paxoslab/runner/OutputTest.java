@@ -78,7 +78,7 @@ class OutputTest {
             "2.0 ms  p1: c",
             "2.0 ms  p1:  [2J");
     assertThat(RunIndex.eventsOfType(run.trace().events(), Log.class))
-        .allMatch(line -> line.at() != null && line.at().startsWith("PaxosPeer.java:"));
+        .allMatch(line -> line.at() != null && line.at().toString().startsWith("PaxosPeer.java:"));
   }
 
   @Test
@@ -122,6 +122,7 @@ class OutputTest {
     assertThat(lines(run)).containsExactly("0.0 ms  p1: a1", "0.0 ms  p1: b", "0.0 ms  p1: c");
     assertThat(
             RunIndex.eventsOfType(run.trace().events(), Log.class).findFirst().orElseThrow().at())
+        .asString()
         .startsWith("PaxosPeer.java:");
   }
 

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.solution.bytecode.Peers;
-import paxoslab.solution.bytecode.Refusal;
 
 class ScopedBuildTest {
   private static final String BROKEN_CLIENT = "public class KvStoreClient { void f( }";
@@ -76,7 +75,7 @@ class ScopedBuildTest {
         peerWith("Helper helper;", Map.of("Helper", helper, "KvStoreClient", BROKEN_CLIENT));
 
     assertThat(SolutionCompiler.compile(sources).refusals())
-        .map(Refusal::at)
+        .map(refusal -> refusal.at().toString())
         .containsExactly("Helper.java:1");
   }
 

@@ -28,6 +28,7 @@ import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Severity;
 import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Facts.Budget;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -71,7 +72,7 @@ final class Samples {
             1,
             "text",
             List.of(1, 3),
-            "PaxosPeer.java:8"),
+            Location.parse("PaxosPeer.java:8")),
         new Finding(ViolatedRule.withId("s"), Severity.BOUND, -1, -1, "text", List.of(), null)
             .because(Cause.DUEL),
         new Finding(ViolatedRule.withId("u"), Severity.HARD, 3, 1, "text", List.of(0, 1, 3), null)
@@ -79,7 +80,12 @@ final class Samples {
                 "text",
                 List.of(
                     new Finding.Step(
-                        1, "p0 \"asks\"", "asks", true, Finding.Clue.NONE, "PaxosPeer.java:7"),
+                        1,
+                        "p0 \"asks\"",
+                        "asks",
+                        true,
+                        Finding.Clue.NONE,
+                        Location.parse("PaxosPeer.java:7")),
                     new Finding.Step(3, "p1 answers")))
             .marking(List.of(1, 3))
             .with(
@@ -102,7 +108,7 @@ final class Samples {
                         9,
                         1,
                         List.of(
-                            new Budget.Row("prepare", "PaxosPeer.java:7", 12, 4),
+                            new Budget.Row("prepare", Location.parse("PaxosPeer.java:7"), 12, 4),
                             new Budget.Row("free", null, -2, 0))),
                     new Facts.Recovery(0, List.of("vote", "done"))))
             .with(
@@ -114,7 +120,7 @@ final class Samples {
                     List.of(new Finding.Step(1, "p0 asks"))))
             .lineRanAt(1)
             .withSource("return n;")
-            .withNote("Peer.java:7", "stored \"n\"")
+            .withNote(Location.parse("Peer.java:7"), "stored \"n\"")
             .proved(),
         new Finding(ViolatedRule.withId("t"), Severity.ADVICE, 0, 0, "text", List.of(0), null)
             .by(RuleEntry.ofLab(Severity.ADVICE, "t", "It is so.", "a paper", "Why?")));
@@ -125,23 +131,27 @@ final class Samples {
     List<TraceEvent> all = new ArrayList<>();
     all.add(new TraceEvent.Start(0, 0, 0, 1, X));
     all.add(new TraceEvent.Done(1, 0, 0, 0));
-    requests().forEach(r -> all.add(new TraceEvent.Send(all.size(), 5, 7, 0, 1, r, 0, AT)));
+    requests()
+        .forEach(
+            r -> all.add(new TraceEvent.Send(all.size(), 5, 7, 0, 1, r, 0, Location.parse(AT))));
     all.add(new TraceEvent.Send(all.size(), 5, 8, 0, 1, new PrepareArgs(1, 2), -1, null));
     all.add(new TraceEvent.Deliver(all.size(), 6, 7, 0, 1, 2));
-    replies().forEach(r -> all.add(new TraceEvent.Reply(all.size(), 7, 7, 1, 0, r, 0, AT)));
+    replies()
+        .forEach(
+            r -> all.add(new TraceEvent.Reply(all.size(), 7, 7, 1, 0, r, 0, Location.parse(AT))));
     all.add(new TraceEvent.DeliverReply(all.size(), 8, 7, 1, 0, 11));
     for (TraceEvent.Why why : TraceEvent.Why.values()) {
       all.add(new TraceEvent.Drop(all.size(), 9, 2, why));
     }
     all.add(new TraceEvent.Duplicate(all.size(), 9, 2));
-    all.add(new TraceEvent.StatusIs(all.size(), 9, 2, 1, Fate.CHOSEN, X, 3, AT));
+    all.add(new TraceEvent.StatusIs(all.size(), 9, 2, 1, Fate.CHOSEN, X, 3, Location.parse(AT)));
     all.add(new TraceEvent.StatusIs(all.size(), 9, 2, 1, Fate.PENDING, null, -1, null));
     all.add(new TraceEvent.StatusIs(all.size(), 9, 2, 1, Fate.FORGOTTEN, null, 3, null));
-    all.add(new TraceEvent.MaxIs(all.size(), 9, 2, -1, 3, AT));
+    all.add(new TraceEvent.MaxIs(all.size(), 9, 2, -1, 3, Location.parse(AT)));
     all.add(new TraceEvent.MinIs(all.size(), 9, 2, 4, -1, null));
     all.add(new TraceEvent.Invoke(all.size(), 9, 2, "append", 0, "k", X));
     all.add(new TraceEvent.Invoke(all.size(), 9, 2, "get", 1, "", null));
-    all.add(new TraceEvent.Start(all.size(), 9, 1, 0, X, 3, AT));
+    all.add(new TraceEvent.Start(all.size(), 9, 1, 0, X, 3, Location.parse(AT)));
     all.add(new TraceEvent.Return(all.size(), 9, 2, "append", 0, null, 3));
     all.add(new TraceEvent.Return(all.size(), 9, 2, "get", 1, new Value.Text(""), -1));
     all.add(new TraceEvent.Timeout(all.size(), 10, 7, 0, 2));
@@ -157,9 +167,12 @@ final class Samples {
       boolean isNamed = op != TraceEvent.DiskOp.SYNC && op != TraceEvent.DiskOp.SYNCED;
       String name = isNamed ? "acceptor/0" : null;
       Value value = isNamed ? new Value.Text("x") : null;
-      all.add(new TraceEvent.Disk(all.size(), 11, 1, op, name, value, 5, "Acceptor.java:44"));
+      all.add(
+          new TraceEvent.Disk(
+              all.size(), 11, 1, op, name, value, 5, Location.parse("Acceptor.java:44")));
     }
-    all.add(new TraceEvent.Log(all.size(), 11, 1, "a\nb\tc\r\"\\", null, null, 3, AT));
+    all.add(
+        new TraceEvent.Log(all.size(), 11, 1, "a\nb\tc\r\"\\", null, null, 3, Location.parse(AT)));
     all.add(new TraceEvent.Log(all.size(), 11, 1, "", null, null, -1, null));
     all.add(
         new TraceEvent.Caption(all.size(), Long.MAX_VALUE, "é € 😀 \u2028 \u0000 \u0085 \ud83d"));

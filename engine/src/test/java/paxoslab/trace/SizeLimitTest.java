@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.api.AcceptArgs;
 import paxoslab.rules.Severity;
 import paxoslab.rules.ViolatedRule;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 @Tag("slow")
@@ -68,7 +69,7 @@ class SizeLimitTest {
                 0,
                 "text",
                 List.of(0, last),
-                Samples.AT)));
+                Location.parse(Samples.AT))));
   }
 
   private TraceReader.Result stored(String name, Trace run, long limit) throws IOException {
@@ -143,7 +144,7 @@ class SizeLimitTest {
                 0,
                 "text",
                 List.of(),
-                Samples.AT));
+                Location.parse(Samples.AT)));
   }
 
   @Test

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
+import paxoslab.wire.Location;
 
 class TextOnlyFindingsTest {
   private static Finding adapted(RuleEntry rule, String text) {
@@ -39,10 +40,13 @@ class TextOnlyFindingsTest {
   @Test
   void changingTheBlamedLineClearsTheProvedFlag() {
     Finding proved =
-        adapted(Rules.LESSON, "x").shownBy(List.of(), "A.java:1").withSource(" n++; ").proved();
+        adapted(Rules.LESSON, "x")
+            .shownBy(List.of(), Location.parse("A.java:1"))
+            .withSource(" n++; ")
+            .proved();
 
     assertThat(proved.origin().proved()).isTrue();
     assertThat(proved.origin().source()).isEqualTo("n++;");
-    assertThat(proved.shownBy(List.of(), "A.java:2").origin().proved()).isFalse();
+    assertThat(proved.shownBy(List.of(), Location.parse("A.java:2")).origin().proved()).isFalse();
   }
 }

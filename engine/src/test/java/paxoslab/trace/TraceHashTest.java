@@ -13,6 +13,7 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.trace.TraceDiff.Difference;
 import paxoslab.trace.TraceDiff.Part;
+import paxoslab.wire.Locations;
 
 class TraceHashTest {
   private static final TraceEvent CALL = new TraceEvent.Start(0, 0, 0, 1, Samples.X);
@@ -119,9 +120,10 @@ class TraceHashTest {
   private static List<TraceEvent> exchange(String at) {
     return List.of(
         CALL,
-        new TraceEvent.Send(1, 0, 7, 0, 1, new PrepareArgs(1, 5), 0, at),
+        new TraceEvent.Send(1, 0, 7, 0, 1, new PrepareArgs(1, 5), 0, Locations.of(at)),
         new TraceEvent.Deliver(2, 1, 7, 0, 1, 1),
-        new TraceEvent.Reply(3, 1, 7, 1, 0, new PrepareReply(true, 5, -1, null), 2, at));
+        new TraceEvent.Reply(
+            3, 1, 7, 1, 0, new PrepareReply(true, 5, -1, null), 2, Locations.of(at)));
   }
 
   private static List<Header> headers() {

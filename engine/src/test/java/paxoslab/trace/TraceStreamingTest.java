@@ -14,6 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.junit.TestLevel;
+import paxoslab.wire.Location;
 
 @Tag("slow")
 class TraceStreamingTest {
@@ -41,7 +42,7 @@ class TraceStreamingTest {
     private final List<WeakReference<TraceEvent>> samples = new ArrayList<>();
     private int count;
     private long keptAtTheEnd;
-    private String line;
+    private Location line;
     private int distinctLines;
 
     @Override

@@ -11,8 +11,9 @@ class PlaceTest {
   void locationNamesItsLineWithOrWithoutAMethod(String method) {
     String location = method + "Zähler$1.java:41";
 
-    assertThat(Place.parse(location)).contains(new Place("Zähler$1.java", 41));
-    assertThat(Place.withoutMethod(location)).isEqualTo("Zähler$1.java:41");
+    assertThat(Location.parse(location).place()).contains(new Place("Zähler$1.java", 41));
+    assertThat(Location.parse(location)).hasToString(location);
+    assertThat(Location.parse(location).withoutMethod()).hasToString("Zähler$1.java:41");
     assertThat(Place.replaceAll("waits (" + location + ") at A.java:2.", "$"))
         .isEqualTo("waits ($) at $.");
   }
@@ -20,8 +21,10 @@ class PlaceTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "Peer.java", "Peer.java:-1", "Peer.java:99999999999"})
   void locationWithoutAValidLineHasNoPlaceButCanStillBeSplit(String file) {
-    assertThat(Place.parse("Peer.start, " + file)).isEmpty();
-    assertThat(Place.withoutMethod("Peer.start, " + file)).isEqualTo(file);
-    assertThat(Place.methodOf("Peer.start, " + file)).isEqualTo("Peer.start");
+    Location location = Location.parse("Peer.start, " + file);
+
+    assertThat(location.place()).isEmpty();
+    assertThat(location.withoutMethod()).hasToString(file);
+    assertThat(location.methodOrLine()).isEqualTo("Peer.start");
   }
 }

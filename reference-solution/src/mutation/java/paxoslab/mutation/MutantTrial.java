@@ -64,11 +64,11 @@ final class MutantTrial {
           return new Outcome(name(turn), shown.failure().orElseThrow(), warnings);
         }
         for (Finding warning : run.advice()) {
-          if (!warnings.contains(warning.rule())
+          if (!warnings.contains(warning.ruleId())
               && !correctWarnings
                   .computeIfAbsent(turn, this::requirePass)
-                  .contains(warning.rule())) {
-            warnings.add(warning.rule());
+                  .contains(warning.ruleId())) {
+            warnings.add(warning.ruleId());
           }
         }
       }

@@ -4,17 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import paxoslab.mutation.SurvivorLabels.Label;
 import paxoslab.trace.Finding;
+import paxoslab.wire.Place;
 
 /**
  * The results of a sample of mutants, as a Markdown table with a row for each lab. It shows how
  * many mutants the tests detected, and how often the failure report named the mutated line.
  */
 final class SampleTable {
-  private static final Pattern FILE_AND_LINE = Pattern.compile("([\\w$]+\\.java):(\\d+)");
   private static final int MAX_NEAR_LINES = 2;
 
   /** One mutant of the sample. */
@@ -30,10 +28,12 @@ final class SampleTable {
     /** True if the report names a line at most this far from the mutated one. */
     boolean isWithin(int lines) {
       Finding failure = outcome.failure();
-      Matcher place = FILE_AND_LINE.matcher(failure == null ? "" : String.valueOf(failure.line()));
-      return place.find()
-          && place.group(1).equals(mutant.file())
-          && Math.abs(Integer.parseInt(place.group(2)) - mutant.line()) <= lines;
+      return failure != null
+          && Place.of(failure.line())
+              .filter(place ->
+                  place.file().equals(mutant.file())
+                      && Math.abs(place.line() - mutant.line()) <= lines)
+              .isPresent();
     }
 
     /** True if the report calls its line the cause. */

@@ -69,7 +69,7 @@ class SameLimitsTest {
     assertThat(failures(statement))
         .allSatisfy(failure -> {
           assertThat(failure.map(Finding::ruleId)).contains("deep-recursion");
-          assertThat(failure.orElseThrow().where()).endsWith(PeerSource.here(PEER));
+          assertThat(failure.orElseThrow().where()).asString().endsWith(PeerSource.here(PEER));
         });
   }
 

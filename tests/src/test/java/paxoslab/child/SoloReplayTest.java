@@ -106,7 +106,7 @@ class SoloReplayTest {
       assertThat(failure.ruleId()).isEqualTo("solo-replay");
       assertThat(failure.peer()).isEqualTo(1);
       assertThat(failure.at()).isNotNegative();
-      assertThat(failure.where()).contains("PaxosPeer.java");
+      assertThat(failure.where()).asString().contains("PaxosPeer.java");
       assertThat(failure.text())
           .startsWith("replayed alone with the same input, p1 behaved differently at event ")
           .containsPattern(

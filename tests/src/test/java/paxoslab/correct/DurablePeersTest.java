@@ -98,7 +98,7 @@ class DurablePeersTest {
       assertThat(failure.ruleId()).isEqualTo("promise-honest");
       assertThat(failure.text())
           .containsPattern("p1 crashed at event \\d+\\. It had not written to its disk between");
-      assertThat(failure.where()).startsWith("PaxosPeer.java:");
+      assertThat(failure.where()).asString().startsWith("PaxosPeer.java:");
     }
   }
 }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -243,7 +242,7 @@ class ReasonsTest {
     Finding found = failure(code, bug.lesson);
 
     assertThat(found.text()).contains(bug.says);
-    String where = Objects.requireNonNull(found.where());
+    String where = found.where().toString();
     assertThat(where).contains(file);
     int line = Integer.parseInt(where.substring(where.lastIndexOf(':') + 1));
     assertThat(code.get(file).lines().skip(line - 1L).findFirst())

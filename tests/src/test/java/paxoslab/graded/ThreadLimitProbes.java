@@ -121,7 +121,7 @@ final class ThreadLimitProbes {
   private static String describe(Probe probe, SeedRun run) {
     String detail =
         probe == Probe.MEMORY
-            ? run.failure().map(Finding::line).orElseThrow()
+            ? run.failure().map(Finding::line).orElseThrow().toString()
             : TraceHash.of(run.trace());
     return run.failure().map(Finding::ruleId).orElse(PASSES) + " " + detail;
   }

@@ -209,7 +209,7 @@ class ClusterTest {
     assertThat(failure.ruleId()).isEqualTo("decides-after-heal");
     assertThat(failure.causingRule()).contains(Rules.REFUSES_FRESH_BALLOT);
     assertThat(failure.text()).contains(" rejects accept ");
-    assertThat(failure.where()).startsWith("PaxosPeer.java:");
+    assertThat(failure.where()).asString().startsWith("PaxosPeer.java:");
     assertThat(failure.evidence()).isNotEmpty();
   }
 
@@ -316,7 +316,7 @@ class ClusterTest {
 
     assertThat(failure.ruleId()).isEqualTo("values-released");
     assertThat(failure.text()).contains("PaxosPeer.slots");
-    assertThat(failure.where()).startsWith("PaxosPeer.java:");
+    assertThat(failure.where()).asString().startsWith("PaxosPeer.java:");
     assertThat(new RunIndex(run.trace().events()).event(failure.at()).orElseThrow())
         .isInstanceOfSatisfying(
             TraceEvent.MinIs.class, min -> assertThat(min.peer()).isEqualTo(failure.peer()));
@@ -330,7 +330,7 @@ class ClusterTest {
     Finding failure = failure("late", GoodPeer.but(refusal, keeper));
     assertThat(failure.text()).contains("choose", "PaxosPeer.archive → ArrayList[0]");
     assertThat(failure.cause()).isEqualTo(Cause.STORED_LATE);
-    assertThat(failure.where()).startsWith("PaxosPeer.java:");
+    assertThat(failure.where()).asString().startsWith("PaxosPeer.java:");
   }
 
   @Test
@@ -344,7 +344,7 @@ class ClusterTest {
                     + " env.sleep(Duration.ofHours(1)); v.hashCode(); });"));
     assertThat(failure.ruleId()).isEqualTo("values-released");
     assertThat(failure.text()).contains("still waits");
-    assertThat(failure.where()).startsWith("PaxosPeer.java:");
+    assertThat(failure.where()).asString().startsWith("PaxosPeer.java:");
   }
 
   @Test

@@ -42,6 +42,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.MinIs;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Start;
+import paxoslab.wire.Location;
 
 /**
  * Puts leaks and waste into solutions other than the reference, and compares the reports with the
@@ -98,7 +99,7 @@ class LeaksAndBudgetsTest {
     return failure(trace).evidence().stream().map(trace.events()::get).toList();
   }
 
-  private String code(String line) {
+  private String code(Location line) {
     return SourceLine.at(line, sources).orElseThrow();
   }
 
@@ -276,7 +277,8 @@ class LeaksAndBudgetsTest {
     }
     assertThat(code(failure.where())).contains("ChooseArgs");
     Explanation report = Explanation.of(failure, trace, new Heading("G01", "", "", 1));
-    assertThat(report.text()).contains(budget.rows().stream().map(Budget.Row::line).toList());
+    assertThat(report.text())
+        .contains(budget.rows().stream().map(row -> row.line().toString()).toList());
     assertThat(report.at(Hints.NONE).text() + failure.withoutLines()).doesNotContain(".java");
   }
 
@@ -316,6 +318,6 @@ class LeaksAndBudgetsTest {
   void clientIsBlamedForAskingAllServers() throws IOException {
     use(PEER, SERVER, "stores/askall/KvStoreClient.java");
 
-    assertThat(failure(run(solution(), "O04")).where()).startsWith("KvStoreClient.java");
+    assertThat(failure(run(solution(), "O04")).where()).asString().startsWith("KvStoreClient.java");
   }
 }

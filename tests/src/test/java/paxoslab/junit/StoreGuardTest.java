@@ -59,7 +59,7 @@ class StoreGuardTest {
 
     assertThat(failure().ruleId()).isEqualTo("refused");
     assertThat(failure().text()).contains("a server calls its peer's prepare").contains("start");
-    assertThat(failure().where()).startsWith("KvServer.java:");
+    assertThat(failure().where()).asString().startsWith("KvServer.java:");
   }
 
   @Test
@@ -79,7 +79,7 @@ class StoreGuardTest {
     assertThat(failure().ruleId()).isEqualTo("busy-loop");
     assertThat(failure().text())
         .matches("the server called start\\(0, .*\\) [\\d,]+ times while no time passed");
-    assertThat(failure().where()).startsWith("KvServer.java:");
+    assertThat(failure().where()).asString().startsWith("KvServer.java:");
   }
 
   @Test
@@ -97,7 +97,7 @@ class StoreGuardTest {
     change("KvServer.java", START, "paxos.start(seq, new Object());");
 
     assertThat(failure().ruleId()).isEqualTo("unsendable-value");
-    assertThat(failure().where()).startsWith("KvServer.java:");
+    assertThat(failure().where()).asString().startsWith("KvServer.java:");
   }
 
   @Test
@@ -127,7 +127,7 @@ class StoreGuardTest {
     change("KvStoreClient.java", "number += 7;", "number += 7 / (number * 0);");
 
     assertThat(failure().ruleId()).isEqualTo("exception-escaped");
-    assertThat(failure().where()).contains("KvStoreClient.java:");
+    assertThat(failure().where()).asString().contains("KvStoreClient.java:");
   }
 
   @Test

@@ -58,7 +58,7 @@ class DurableGroupsTest {
       SeedRun run = runner.run(crashes, RunOptions.defaults()).firstFailure().orElseThrow();
       Finding finding = run.failure().orElseThrow();
       assertThat(finding.text()).contains("and its disk lost the write of \"peer/");
-      assertThat(finding.where()).contains("Acceptor.java:");
+      assertThat(finding.where()).asString().contains("Acceptor.java:");
     }
   }
 }

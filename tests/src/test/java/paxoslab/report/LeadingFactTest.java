@@ -190,7 +190,7 @@ class LeadingFactTest {
     Mistake problem = problem("B", "K01");
 
     assertThat(problem.finding().cause()).isEqualTo(Cause.NUMBER_REUSED);
-    assertThat(problem.finding().line()).startsWith("KvStoreClient.java");
+    assertThat(problem.finding().line()).asString().startsWith("KvStoreClient.java");
     assertThat(rows(problem, "History.*")).hasSize(2);
   }
 

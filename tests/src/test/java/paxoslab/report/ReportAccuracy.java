@@ -21,6 +21,7 @@ import paxoslab.solution.Solution;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
+import paxoslab.wire.Location;
 
 /** Grades the seeded bugs of one part, and compares each report with the actual bug. */
 final class ReportAccuracy {
@@ -102,7 +103,7 @@ final class ReportAccuracy {
 
   private Row row(FaultFile fault, Solution broken, String lesson) {
     ChangedLines changes = ChangedLines.between(correct, fault.apply(correct));
-    String where = named(broken, lesson).map(Finding::where).orElse(null);
+    String where = named(broken, lesson).map(Finding::where).map(Location::toString).orElse(null);
     OptionalInt distance = changes.distance(where);
     String line;
     if (distance.isPresent()) {

@@ -33,6 +33,7 @@ import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
+import paxoslab.wire.Locations;
 
 @Tag("slow")
 class ReportTest {
@@ -284,7 +285,8 @@ class ReportTest {
   }
 
   private static Finding late(String rule, String text, @Nullable String where, String cause) {
-    return new Finding(ViolatedRule.withId(rule), Severity.BOUND, 1, 0, text, List.of(), where)
+    return new Finding(
+            ViolatedRule.withId(rule), Severity.BOUND, 1, 0, text, List.of(), Locations.of(where))
         .because(cause == null ? null : ViolationCause.withId(cause));
   }
 

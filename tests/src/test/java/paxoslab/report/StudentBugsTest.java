@@ -59,7 +59,7 @@ class StudentBugsTest {
 
     assertThat(graded.grading().mistakes())
         .singleElement()
-        .satisfies(bug -> assertThat(bug.finding().line()).endsWith(line));
+        .satisfies(bug -> assertThat(bug.finding().line()).asString().endsWith(line));
     assertThat(graded.explanation(Hints.FULL)).contains(quote).doesNotContain("lacks the decision");
     assertThat(graded.explanation(Hints.RULE)).contains(line).doesNotContain(quote);
     assertThat(graded.explanation(Hints.NONE)).doesNotContain(".java", quote);

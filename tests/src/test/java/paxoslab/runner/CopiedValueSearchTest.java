@@ -29,7 +29,7 @@ import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
-import paxoslab.wire.LineNote;
+import paxoslab.wire.Location;
 
 /** A failure's report quotes the line at which {@code ==} met two copies of a value. */
 @Tag("slow")
@@ -56,7 +56,7 @@ class CopiedValueSearchTest {
     Finding failure = failure(A01, peer(Map.of(CONDITION, condition)));
 
     assertThat(failure.cause()).isEqualTo(Cause.COPIES_COMPARED);
-    assertThat(failure.line()).isEqualTo(LINE);
+    assertThat(failure.line()).hasToString(LINE);
     assertThat(failure.origin().proved()).isTrue();
   }
 
@@ -65,7 +65,7 @@ class CopiedValueSearchTest {
     Solution solution = peer(Map.of());
     try (CarrierPool pool = new CarrierPool();
         ChildHosts hosts = new ChildHosts(solution, Jail.best(), ChildLimits.DEFAULT)) {
-      assertThat(failure(A01, new LessonRunner(solution, pool, hosts)).line()).isEqualTo(LINE);
+      assertThat(failure(A01, new LessonRunner(solution, pool, hosts)).line()).hasToString(LINE);
     }
   }
 
@@ -89,7 +89,7 @@ class CopiedValueSearchTest {
     Finding failure = failure(A01, peerWithAnotherBug("(i.va == v || seq >= 0)"));
 
     assertThat(failure.cause()).isNotEqualTo(Cause.COPIES_COMPARED);
-    assertThat(failure.line()).isNotEqualTo(LINE);
+    assertThat(failure.line()).isNotEqualTo(Location.parse(LINE));
     assertThat(quotedLines(failure)).containsExactly(LINE);
   }
 
@@ -124,7 +124,7 @@ class CopiedValueSearchTest {
   private static List<String> quotedLines(Finding failure) {
     return failure.origin().notes().stream()
         .filter(note -> note.text().equals(CopiedValueSearch.NOTE))
-        .map(LineNote::line)
+        .map(note -> note.line().toString())
         .toList();
   }
 

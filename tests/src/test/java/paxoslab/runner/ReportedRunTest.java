@@ -126,7 +126,7 @@ class ReportedRunTest {
         failure(run(scenario(id), compile(reference, Map.of("KvStoreClient.java", stubborn))));
 
     assertThat(failure.cause()).isEqualTo(Cause.REQUESTS_LOST);
-    assertThat(failure.line()).startsWith("KvStoreClient.java");
+    assertThat(failure.line()).asString().startsWith("KvStoreClient.java");
   }
 
   @Test
@@ -183,14 +183,14 @@ class ReportedRunTest {
     Finding failure = failure(run("B", "M07", "b-client-hides-its-flag", "KvStoreClient"));
 
     assertThat(failure.cause()).isEqualTo(Cause.DONE_IGNORED);
-    assertThat(failure.line()).isEqualTo("KvStoreClient.java:29");
+    assertThat(failure.line()).hasToString("KvStoreClient.java:29");
   }
 
   @Test
   void anImpossibleMessageIsBlamedForWhatWasInferredFromIt() throws IOException {
     Trace trace = run("raft", "T04", "raft-heartbeat-prev-too-high", "RaftServer");
 
-    assertThat(failure(trace).line()).isEqualTo("RaftServer.java:147");
+    assertThat(failure(trace).line()).hasToString("RaftServer.java:147");
     assertThat(trace.events().get(failure(trace).at())).isInstanceOf(TraceEvent.Send.class);
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -256,7 +257,7 @@ record ExploreText(
         failure.original().trace().header().seed(),
         finding.ruleId(),
         finding.text(),
-        finding.where(),
+        Objects.toString(finding.where(), null),
         failure.shrunk().steps(),
         failure.file().toString());
   }

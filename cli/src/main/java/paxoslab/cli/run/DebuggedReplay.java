@@ -19,6 +19,7 @@ import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
+import paxoslab.wire.Location;
 import paxoslab.wire.Place;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -84,7 +85,7 @@ public record DebuggedReplay(
    * failing line, or else where the solution starts.
    */
   String instructions(int port) {
-    Optional<Place> place = recorded.failure().map(Finding::line).flatMap(Place::parse);
+    Optional<Place> place = recorded.failure().map(Finding::line).flatMap(Location::place);
     Assignment lab = Assignment.ofRecordedName(recorded.header().lab(), surroundings.root());
     String solution = String.valueOf(recorded.header().solution());
     String className;

@@ -30,6 +30,7 @@ import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 import paxoslab.wire.Place;
 
 /**
@@ -369,7 +370,7 @@ final class VarsReport {
         index
             .event(trigger)
             .flatMap(delivery -> index.event(delivery.send()))
-            .filter(event -> !TraceEvent.PLAYED.equals(event.at()));
+            .filter(event -> event.at() != Location.Scripted.BY_TEST);
     // If the event belongs to a client's operation, this is where a server executed it.
     var execution =
         debugger

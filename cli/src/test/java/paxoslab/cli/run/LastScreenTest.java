@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Assumptions;
@@ -90,7 +91,8 @@ class LastScreenTest {
     // The cursor takes the last row.
     String screen = String.join("\n", rows.subList(Math.max(0, rows.size() - 23), rows.size()));
     Finding failure = run.failure().orElseThrow();
-    String line = Explanation.isSymptom(failure, run) ? null : failure.line();
+    String line =
+        Explanation.isSymptom(failure, run) ? null : Objects.toString(failure.line(), null);
 
     String headline = ViolationHeadline.wideText(failure, run);
     assertThat(screen.replaceAll("\\s+", " "))

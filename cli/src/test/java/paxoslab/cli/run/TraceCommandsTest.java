@@ -37,6 +37,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceWriter;
+import paxoslab.wire.Location;
 
 @Tag("slow")
 class TraceCommandsTest {
@@ -177,7 +178,7 @@ class TraceCommandsTest {
             0,
             "twice",
             List.of(),
-            "RaftServer.java:41");
+            Location.parse("RaftServer.java:41"));
     Trace run = new Trace(searched("1"), List.of(), List.of(), List.of(broken));
 
     assertThat(new DebuggedReplay(surroundings, run, "s1", null).instructions(5005))

@@ -65,7 +65,7 @@ public record GradedBug(List<PartResult> parts) implements ScoredBug {
             TraceEvent.NONE,
             failure.text(),
             List.of(),
-            failure.where())
+            failure.location())
         .because(failure.cause() == null ? null : ViolationCause.withId(failure.cause()));
   }
 

@@ -39,6 +39,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 class FailureFilesTest {
@@ -53,7 +54,7 @@ class FailureFilesTest {
             0,
             text,
             List.of(),
-            "PaxosPeer.java:" + line)
+            Location.parse("PaxosPeer.java:" + line))
         .because(cause == null ? null : ViolationCause.withId(cause));
   }
 

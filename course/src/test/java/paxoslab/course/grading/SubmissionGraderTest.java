@@ -36,6 +36,7 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Part;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
+import paxoslab.wire.Location;
 
 @Tag("slow")
 class SubmissionGraderTest {
@@ -153,7 +154,7 @@ class SubmissionGraderTest {
         .map(SubmissionGraderTest::line)
         .filteredOn(Objects::nonNull)
         .isNotEmpty()
-        .allMatch(line -> line.matches("Kv(Server|StoreClient)\\.java:\\d+"));
+        .allMatch(line -> line.toString().matches("Kv(Server|StoreClient)\\.java:\\d+"));
     // Last, because it replaces the trace.
     GradeResult own = gradeOnly("L01", path, null);
     assertThat(own.graded()).isEqualTo(new GradedPart("B", "own"));
@@ -161,7 +162,7 @@ class SubmissionGraderTest {
     assertThat(block).contains("What broke").doesNotContain("./lab replay");
   }
 
-  private static String line(TraceEvent event) {
+  private static Location line(TraceEvent event) {
     if (event instanceof TraceEvent.Send send) {
       return send.at();
     } else if (event instanceof TraceEvent.Reply reply) {

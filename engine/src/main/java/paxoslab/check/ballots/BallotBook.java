@@ -30,6 +30,7 @@ import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.TraceEvent.StatusIs;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 import paxoslab.wire.Value;
 
@@ -213,7 +214,7 @@ public final class BallotBook {
     events.add(event);
     handling = null;
     round = null;
-    if (TraceEvent.PLAYED.equals(event.at())) {
+    if (event.at() == Location.Scripted.BY_TEST) {
       played.set(event.peer());
     }
     if (event instanceof Send send) {

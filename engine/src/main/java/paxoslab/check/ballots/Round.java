@@ -12,6 +12,7 @@ import paxoslab.api.PrepareReply;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /** One proposer's use of one ballot in one instance. */
@@ -24,7 +25,7 @@ public final class Round {
   public final int began;
 
   /** The line that sent it. */
-  public final @Nullable String beganAt;
+  public final @Nullable Location beganAt;
 
   /** The acceptors' promises, as they reached the proposer. */
   public final ReceivedVotes promised = new ReceivedVotes();
@@ -59,7 +60,7 @@ public final class Round {
   public int firstAccept = TraceEvent.NONE;
 
   /** The line that sent it, or null. */
-  public @Nullable String acceptedAt;
+  public @Nullable Location acceptedAt;
 
   /** True if a majority had promised before the first accept: so the proposer knows how many. */
   public boolean awaitedMajority;

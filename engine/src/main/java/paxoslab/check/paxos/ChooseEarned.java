@@ -21,6 +21,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -131,7 +132,7 @@ final class ChooseEarned extends Monitor {
         cause = Cause.TAKEN_FOR_CHOSEN;
       }
       // Where it asked the others, it should have asked itself.
-      String where = late == null || !late.ownAccept.isUnasked() ? event.at() : late.acceptedAt;
+      Location where = late == null || !late.ownAccept.isUnasked() ? event.at() : late.acceptedAt;
       report(instance.seq, event.id(), peer, where, text, evidence, cause);
     } else {
       text = Sentence.of(text).followedBy(twice.text(this::name)).withFullStop();
@@ -178,7 +179,7 @@ final class ChooseEarned extends Monitor {
                 voter,
                 promise.ballot());
     Round own = ballot.round(promise.peer());
-    String where = own == null ? decision.at() : own.acceptedAt;
+    Location where = own == null ? decision.at() : own.acceptedAt;
     Finding denied =
         violation(promise.reply().id(), promise.peer(), where, text, List.of(decision.id()), null);
     report(promise.seq(), denied.headed(voter + " denied a vote that a decision needed"));

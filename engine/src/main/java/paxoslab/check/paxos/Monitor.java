@@ -20,6 +20,7 @@ import paxoslab.trace.Finding.Step;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -134,7 +135,7 @@ abstract class Monitor {
       int seq,
       int shows,
       int peer,
-      @Nullable String where,
+      @Nullable Location where,
       String text,
       List<Integer> evidence,
       @Nullable Cause cause,
@@ -158,7 +159,7 @@ abstract class Monitor {
   final Finding violation(
       int shows,
       int peer,
-      @Nullable String where,
+      @Nullable Location where,
       String text,
       List<Integer> evidence,
       @Nullable Cause cause,

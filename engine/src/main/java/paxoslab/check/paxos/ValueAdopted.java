@@ -18,6 +18,7 @@ import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -83,7 +84,7 @@ final class ValueAdopted extends Monitor {
                 Brief.beside(value, highest.va()));
     String other = highest.at() == own.at() ? otherReading(round, own) : "";
     // Where it asked the others, it should have asked itself.
-    String where = other.isEmpty() || !round.ownPromise.isUnasked() ? send.at() : round.beganAt;
+    Location where = other.isEmpty() || !round.ownPromise.isUnasked() ? send.at() : round.beganAt;
     report(
         args.seq(),
         send.id(),

@@ -15,6 +15,7 @@ import paxoslab.trace.TraceEvent.MinIs;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Restart;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Location;
 
 /**
  * Adds to a violation the sentences, diagram steps and source line for a cause that {@link
@@ -213,7 +214,7 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
       Finding finding,
       String sentence,
       List<Step> steps,
-      @Nullable String sourceLine,
+      @Nullable Location sourceLine,
       Integer... evidenceIds) {
     List<Integer> evidence = new ArrayList<>(finding.evidence());
     evidence.addAll(List.of(evidenceIds));

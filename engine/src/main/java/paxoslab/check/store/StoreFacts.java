@@ -22,6 +22,7 @@ import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Location;
 
 /**
  * Adds to a violation in part B's store what the clients' history and the Paxos log prove. No
@@ -95,7 +96,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
   private Finding blame(PaxosCallLog.PrematureDone done, Finding stall) {
     Done call = done.call();
     // After a skipped instance, the call of done is correct for the instance that it names.
-    String line = done.unknownSeq() == call.seq() ? call.at() : null;
+    Location line = done.unknownSeq() == call.seq() ? call.at() : null;
     return prepend(describe(done), stall)
         .headed(describe(done))
         .at(call.id(), call.peer())

@@ -15,6 +15,7 @@ import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -47,7 +48,7 @@ record WrongReadExplainer(StoreResultDiagnosis store, StoreOperationIndex index,
                 store.serverName(reply),
                 Brief.of(new Value.Text(getReply.value())),
                 store.describeWithOpId(get));
-    String clientLine = get.sends().get(0).at();
+    Location clientLine = get.sends().get(0).at();
     return withReason(finding, reply, text, Cause.DONE_IGNORED)
         .map(explained ->
             explained

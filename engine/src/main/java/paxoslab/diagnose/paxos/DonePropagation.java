@@ -21,6 +21,7 @@ import paxoslab.trace.TraceEvent.Deliver;
 import paxoslab.trace.TraceEvent.Done;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -313,7 +314,7 @@ public final class DonePropagation {
   }
 
   /** The line at which this message's handler replied, or began to wait for its disk. */
-  private @Nullable String handlerLine(Deliver arrival) {
+  private @Nullable Location handlerLine(Deliver arrival) {
     return events.stream()
         .filter(event -> event instanceof TraceEvent.Reply || event instanceof TraceEvent.Disk)
         .filter(event -> event.cause() == arrival.id() && event.t() == arrival.t())

@@ -16,6 +16,7 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -289,7 +290,7 @@ public final class FailedRounds {
   /** Creates a diagnosis that points to the line which sent the rejection. */
   private static Diagnosis blameRejection(Cause cause, String text, int peer, Exchange rejection) {
     TraceEvent.Reply reply = rejection.reply();
-    String where = reply == null ? null : reply.at();
+    Location where = reply == null ? null : reply.at();
     return Diagnosis.of(
         cause,
         text,

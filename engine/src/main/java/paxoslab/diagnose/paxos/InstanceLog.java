@@ -23,6 +23,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -99,7 +100,7 @@ public final class InstanceLog {
   }
 
   private void recordEvent(TraceEvent event) {
-    boolean isScriptedByTest = TraceEvent.PLAYED.equals(event.at());
+    boolean isScriptedByTest = event.at() == Location.Scripted.BY_TEST;
     if (isScriptedByTest) {
       scripted.add(event.peer());
     }

@@ -10,6 +10,7 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.trace.VirtualTime;
+import paxoslab.wire.Location;
 
 /**
  * Explains why a peer lacks a decision that other peers know. A choose message announces the
@@ -66,7 +67,7 @@ public final class MissingChoose {
   }
 
   /** The line of a peer's last accept request. The code after it should announce the decision. */
-  private @Nullable String lastAcceptLine(int peer) {
+  private @Nullable Location lastAcceptLine(int peer) {
     return log.attempts.stream()
         .filter(attempt -> attempt.proposer == peer && !attempt.accept.exchanges.isEmpty())
         .map(attempt -> attempt.accept.lastRequest().at())

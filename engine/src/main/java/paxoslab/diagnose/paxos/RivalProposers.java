@@ -19,6 +19,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Start;
 import paxoslab.util.Phrases;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -131,7 +132,7 @@ final class RivalProposers {
   private static Diagnosis diagnosis(List<Proposer> concurrent, String name) {
     Proposer earliest = concurrent.get(0);
     Proposer latest = concurrent.get(concurrent.size() - 1);
-    List<String> lines =
+    List<Location> lines =
         concurrent.stream()
             .flatMap(proposer -> Stream.ofNullable(proposer.start.at()))
             .distinct()
@@ -143,7 +144,10 @@ final class RivalProposers {
                 name,
                 concurrent.size(),
                 latest.start.seq(),
-                lines.isEmpty() ? "" : " at " + Phrases.joinWithAnd(lines));
+                lines.isEmpty()
+                    ? ""
+                    : " at "
+                        + Phrases.joinWithAnd(lines.stream().map(Location::toString).toList()));
     String start = "start(%d) is called at %s".formatted(latest.start.seq(), name);
     String overlap =
         "The requests that follow from at least %d such calls overlap in time"

@@ -13,6 +13,7 @@ import paxoslab.trace.Sentence;
 import paxoslab.trace.Summary;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /** Collects the sentences and steps that explain a leak or a budget. */
@@ -26,14 +27,14 @@ final class Account {
   }
 
   /** Adds a step. A report quotes its line, if it has one, with the label. */
-  void show(TraceEvent event, String text, String label, @Nullable String line) {
+  void show(TraceEvent event, String text, String label, @Nullable Location line) {
     steps.add(new Step(event.id(), text, label, false, Finding.Clue.NONE, line));
   }
 
   /**
    * Returns the violation in these sentences. The steps are its evidence, and it is at the last.
    */
-  Finding applyTo(Finding violation, int node, @Nullable String line) {
+  Finding applyTo(Finding violation, int node, @Nullable Location line) {
     List<Integer> events = steps.stream().map(Step::event).sorted().distinct().toList();
     return violation
         .saying(String.join(" ", sentences), steps)

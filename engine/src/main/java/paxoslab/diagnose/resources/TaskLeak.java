@@ -24,6 +24,7 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.trace.TraceEvent.Timeout;
 import paxoslab.util.Phrases;
+import paxoslab.wire.Location;
 
 /**
  * Explains a growing number of tasks by one example: the event that started it, the event after
@@ -31,11 +32,11 @@ import paxoslab.util.Phrases;
  */
 public record TaskLeak(Header header, List<TraceEvent> events) {
   /** Tasks are alike if one line spawned them or, without such a line, if they wait at one. */
-  private record Kind(boolean handler, @Nullable String line) {}
+  private record Kind(boolean handler, @Nullable Location line) {}
 
   private record Task(int node, WaitingTask waiting) {
     Kind kind() {
-      String spawnLine = waiting.life().spawnLine();
+      Location spawnLine = waiting.life().spawnLine();
       return new Kind(waiting.handler(), spawnLine != null ? spawnLine : waiting.at());
     }
 

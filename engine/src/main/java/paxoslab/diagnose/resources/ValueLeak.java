@@ -20,6 +20,7 @@ import paxoslab.trace.TraceEvent.Return;
 import paxoslab.trace.TraceEvent.Start;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -72,7 +73,7 @@ public final class ValueLeak {
       account.say("%s", text);
       account.show(late, text, "came late", null);
     }
-    String line = holder == null ? showTask(tasks) : holder.line();
+    Location line = holder == null ? showTask(tasks) : holder.line();
     if (held.others() > 0) {
       account.say("%s holds %s like it", node.name, Phrases.count(held.others(), "more value"));
     }
@@ -203,7 +204,7 @@ public final class ValueLeak {
   /**
    * Shows a task that began with the value's message or works on its instance; returns its line.
    */
-  private @Nullable String showTask(List<WaitingTask> tasks) {
+  private @Nullable Location showTask(List<WaitingTask> tasks) {
     for (WaitingTask task : tasks) {
       boolean beganWithValue = task.life().startInput() == held.input();
       if (task.at() != null
@@ -217,10 +218,12 @@ public final class ValueLeak {
         return task.at();
       }
     }
-    List<String> lines =
+    List<Location> lines =
         tasks.stream().map(WaitingTask::at).filter(Objects::nonNull).distinct().toList();
     if (!lines.isEmpty()) {
-      account.say("Tasks of %s wait at %s", node.name, Phrases.joinWithAnd(lines));
+      account.say(
+          "Tasks of %s wait at %s",
+          node.name, Phrases.joinWithAnd(lines.stream().map(Location::toString).toList()));
     }
     return null;
   }

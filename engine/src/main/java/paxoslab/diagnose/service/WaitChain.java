@@ -27,6 +27,8 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
+import paxoslab.wire.LineNote;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -50,7 +52,7 @@ public final class WaitChain {
   private int lastServer = TraceEvent.NONE;
 
   /** Where the last link waits or replied. It is only the symptom, so no report quotes it. */
-  private @Nullable String line;
+  private @Nullable Location line;
 
   private WaitChain(StalledOperation operation, StalledNodes nodes) {
     this.operation = operation;
@@ -227,7 +229,7 @@ public final class WaitChain {
   private Optional<TaskSnapshot> findHandler(CallOutcome call) {
     List<TaskSnapshot> tasks = nodes.tasks(call.request().to());
     if (call.reply() == null) {
-      String line = nodes.handlerOf(call).orElseThrow().stack().get(0);
+      Location line = nodes.handlerOf(call).orElseThrow().stack().get(0);
       return tasks.stream()
           .filter(task -> task.state() != State.ENDED && task.stack().get(0).equals(line))
           .min(Comparator.comparingLong(TaskSnapshot::began));
@@ -323,7 +325,7 @@ public final class WaitChain {
     if (!sentences.contains(task.sentence(name))) {
       sentences.add(task.sentence(name));
     }
-    line = task.note(name).line();
+    line = task.note(name).map(LineNote::line).orElse(null);
   }
 
   private void addEvidence(CallOutcome call) {

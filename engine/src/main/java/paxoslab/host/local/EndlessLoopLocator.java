@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import paxoslab.wire.Location;
 
 /**
  * Locates an endless loop by sampling stacks. A peer can reach its work limit in any method that
@@ -39,7 +40,7 @@ final class EndlessLoopLocator {
   }
 
   /** The first line of the loop that was seen, or null if no code of the student's ran. */
-  @Nullable String line() {
+  @Nullable Location line() {
     StackTraceElement loop = null;
     for (int depth = 0; ; depth++) {
       List<StackTraceElement> frames = framesAt(depth);

@@ -17,7 +17,7 @@ import paxoslab.host.node.UnfitMachineException;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.wire.Brief;
-import paxoslab.wire.Place;
+import paxoslab.wire.Location;
 
 /** Turns an exception that escaped the student's code into a fault that names the line. */
 final class EscapedException {
@@ -46,12 +46,12 @@ final class EscapedException {
   private EscapedException() {}
 
   static Effect.Fault fault(Throwable thrown, String from, StudentCode code) {
-    List<String> frames = rootFrames(thrown, code);
+    List<Location> frames = rootFrames(thrown, code);
     return fault(thrown, from, frames.isEmpty() ? null : frames.get(0), frames);
   }
 
   private static Effect.Fault fault(
-      Throwable thrown, String from, @Nullable String where, List<String> frames) {
+      Throwable thrown, String from, @Nullable Location where, List<Location> frames) {
     if (causes(thrown).anyMatch(OutOfMemoryError.class::isInstance)) {
       return Effect.Fault.ofMemory(NodeLimits.fullHeapMessage(), where, frames);
     } else if (thrown instanceof StackOverflowError) {
@@ -101,7 +101,7 @@ final class EscapedException {
   }
 
   /** The student's frames of the first cause that has any: the lab's own exceptions have none. */
-  private static List<String> rootFrames(Throwable thrown, StudentCode code) {
+  private static List<Location> rootFrames(Throwable thrown, StudentCode code) {
     return causes(thrown)
         .map(t -> code.frames(t.getStackTrace()))
         .filter(frames -> !frames.isEmpty())
@@ -137,11 +137,11 @@ final class EscapedException {
   }
 
   /** The line; if the method is missing in a peer below the student's server, also its file. */
-  private static String unwritten(Throwable thrown, @Nullable String where) {
+  private static String unwritten(Throwable thrown, @Nullable Location where) {
     if (where == null) {
       return "";
     }
-    String line = Place.withoutMethod(where);
+    String line = where.withoutMethod().toString();
     StackTraceElement[] stack = thrown.getStackTrace();
     String missing = stack.length == 0 ? null : stack[0].getFileName();
     return missing == null || line.startsWith(missing + ":")

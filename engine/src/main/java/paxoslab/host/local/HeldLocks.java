@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import paxoslab.wire.Location;
 
 /** The monitors and locks that a task holds, in the order in which it took them. */
 final class HeldLocks {
@@ -15,7 +16,7 @@ final class HeldLocks {
    * @param monitor the locked object; compared by identity, because a student may override equals
    * @param at the student's line, or null if no line of theirs took it
    */
-  record HeldLock(Object monitor, @Nullable String at) {
+  record HeldLock(Object monitor, @Nullable Location at) {
     /** Describes the lock, such as "the lock that it took at PaxosPeer.java:88". */
     String describe() {
       return "the lock that it took "
@@ -23,7 +24,7 @@ final class HeldLocks {
     }
   }
 
-  void acquire(Object monitor, @Nullable String at) {
+  void acquire(Object monitor, @Nullable Location at) {
     locks.add(new HeldLock(monitor, at));
   }
 

@@ -18,6 +18,7 @@ import paxoslab.host.TurnBreakpoint;
 import paxoslab.host.local.TaskTracer.Wait;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
+import paxoslab.wire.Location;
 
 /** Waiting, locks and refusals: the calls that a student's rewritten code makes to its host. */
 final class HostRuntime implements GuardRuntime {
@@ -46,7 +47,7 @@ final class HostRuntime implements GuardRuntime {
     this.node = node;
   }
 
-  void spawn(Runnable body, @Nullable String at) {
+  void spawn(Runnable body, @Nullable Location at) {
     if (node.muted) {
       return;
     }
@@ -72,7 +73,7 @@ final class HostRuntime implements GuardRuntime {
     return node.tracer;
   }
 
-  void checkMaySend(@Nullable String at) {
+  void checkMaySend(@Nullable Location at) {
     if (asking) {
       String text = "status, min and max must not send messages";
       throw node.effects.fault(HostRules.STATUS_LOCAL, text, at);
@@ -129,7 +130,7 @@ final class HostRuntime implements GuardRuntime {
   /**
    * Makes the task wait for a time; {@code at} is the student's line that asks for it, if one does.
    */
-  void sleep(long micros, @Nullable String at) {
+  void sleep(long micros, @Nullable Location at) {
     LocalTask self = checkMayWait();
     node.setTimer(micros, new Wakeup(self));
     node.pause(self, Wait.SLEEP, at, micros);
@@ -137,7 +138,7 @@ final class HostRuntime implements GuardRuntime {
   }
 
   /** Makes the task wait until the disk has synced. */
-  void sync(@Nullable String at) {
+  void sync(@Nullable Location at) {
     LocalTask self = checkMayWait();
     node.requestSync(new Wakeup(self), at);
     node.pause(self, Wait.DISK, at, 0);
@@ -175,7 +176,7 @@ final class HostRuntime implements GuardRuntime {
     }
     Optional<HeldLocks.HeldLock> lock = self.locks.first();
     if (lock.isPresent()) {
-      String at = node.code.here();
+      Location at = node.code.here();
       String text = "a task waits%s while it holds %s";
       throw fault(
           HostRules.LOCK_HELD_WHILE_WAITING,
@@ -224,7 +225,7 @@ final class HostRuntime implements GuardRuntime {
       node.guard.refuel(more + (full != null ? 0 : FUEL_FOR_A_LOOK));
       return;
     }
-    String at = loop.line();
+    Location at = loop.line();
     if (full != null) {
       throw node.effects.fault(Effect.Fault.ofMemory(full, at, List.of()));
     }
@@ -291,9 +292,10 @@ final class HostRuntime implements GuardRuntime {
 
   @Override
   public boolean isLocated() {
-    String here = node.code.stack(1).stream().map(StudentCode::describe).findFirst().orElse("");
-    return node.effects.soFar().stream()
-        .anyMatch(effect -> effect instanceof Effect.Located it && here.equals(it.at()));
+    Location here = node.code.stack(1).stream().map(StudentCode::describe).findFirst().orElse(null);
+    return here != null
+        && node.effects.soFar().stream()
+            .anyMatch(effect -> effect instanceof Effect.Located it && here.equals(it.at()));
   }
 
   @Override
@@ -306,7 +308,7 @@ final class HostRuntime implements GuardRuntime {
 
   @Override
   public void lock(Object monitor, @Nullable String at) {
-    node.locks().acquire(monitor, node.lineOrSearchStack(at));
+    node.locks().acquire(monitor, node.lineOrSearchStack(AnnouncedLines.decode(at)));
   }
 
   @Override

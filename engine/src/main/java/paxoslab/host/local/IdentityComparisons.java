@@ -9,16 +9,18 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.wire.Encoder;
+import paxoslab.wire.Location;
 
 /**
  * Finds the lines at which a node compares two copies of a value with {@code ==} or {@code !=}, as
- * {@link Stimulus.CompareCopies} asks. Only replays that explain a failure use it.
+ * {@link Stimulus.ReportCopies} or {@link Stimulus.EquateCopies} asks. Only replays that explain a
+ * failure use it.
  */
 final class IdentityComparisons {
   /** Finding a comparison's line is slow, and an endless loop may make millions. */
   private static final int MAX_PER_TURN = 1_000;
 
-  private record Comparison(Object first, Object second, String line) {
+  private record Comparison(Object first, Object second, Location line) {
     boolean isOf(@Nullable Object left, @Nullable Object right) {
       return (left == first && right == second) || (left == second && right == first);
     }
@@ -26,32 +28,39 @@ final class IdentityComparisons {
 
   private final StudentCode code;
 
-  /** Null unless comparisons are watched. */
-  private @Nullable String equatedLine;
+  private boolean reports;
+
+  /** Null unless an experiment equates copies. */
+  private @Nullable Location equatedLine;
 
   /** This turn's comparisons of copies that found them different. */
   private final List<Comparison> missed = new ArrayList<>();
 
-  private final Set<String> reportedLines = new HashSet<>();
+  private final Set<Location> reportedLines = new HashSet<>();
 
   IdentityComparisons(StudentCode code) {
     this.code = code;
   }
 
-  void watch(String line) {
+  void report() {
+    reports = true;
+  }
+
+  void equateAt(Location line) {
     equatedLine = line;
   }
 
   /** Observes a comparison of two distinct objects, and returns whether to equate them. */
   boolean countsAsSame(Object first, Object second) {
-    if (equatedLine == null || missed.size() >= MAX_PER_TURN || !areCopies(first, second)) {
+    boolean isWatching = reports || equatedLine != null;
+    if (!isWatching || missed.size() >= MAX_PER_TURN || !areCopies(first, second)) {
       return false;
     }
     StackTraceElement caller = code.callerOfGuard().orElse(null);
     if (caller == null || isShortcutOfEquals(caller, first)) {
       return false;
     }
-    String line = StudentCode.line(caller);
+    Location line = StudentCode.line(caller);
     if (line.equals(equatedLine)) {
       return true;
     }
@@ -67,13 +76,13 @@ final class IdentityComparisons {
     }
   }
 
-  /** Reports each line once, unless an experiment equates one. */
+  /** Reports each line once. */
   void endTurn(TurnEffects effects) {
     if (missed.isEmpty()) {
       return;
     }
     for (Comparison comparison : missed) {
-      if ("".equals(equatedLine) && reportedLines.add(comparison.line)) {
+      if (reports && reportedLines.add(comparison.line)) {
         effects.add(new Effect.Located(List.of(comparison.line)));
       }
     }

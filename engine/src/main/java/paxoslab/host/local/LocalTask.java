@@ -8,7 +8,7 @@ import paxoslab.api.Request;
 import paxoslab.host.Task;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
-import paxoslab.wire.Place;
+import paxoslab.wire.Location;
 
 /** A task of a node in this JVM: a handler, a client's operation, or one that was spawned. */
 final class LocalTask extends Task {
@@ -83,8 +83,8 @@ final class LocalTask extends Task {
           case DISK -> State.DISK;
           case FUTURE, TIMED_FUTURE -> State.FUTURE;
         };
-    List<String> lines =
-        code.framesOfWaiting(stack).stream().map(Place::withoutMethod).distinct().toList();
+    List<Location> lines =
+        code.framesOfWaiting(stack).stream().map(Location::withoutMethod).distinct().toList();
     return history.snapshot(code.waitsInGroup(stack) ? State.GROUP : state, lines);
   }
 

@@ -13,6 +13,7 @@ import paxoslab.host.Stimulus;
 import paxoslab.host.node.StudentObjects;
 import paxoslab.rules.Cause;
 import paxoslab.wire.Encoder;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -50,7 +51,7 @@ final class Messenger {
   }
 
   /** Sends a request from the student's line {@code at}, and returns the future of its reply. */
-  TaskFuture<Object> call(int to, Request<?> request, @Nullable String at) {
+  TaskFuture<Object> call(int to, Request<?> request, @Nullable Location at) {
     TaskFuture<Object> future = new TaskFuture<>(runtime, true);
     if (to == node.me) {
       loopback.called(node.currentTask, request);
@@ -118,7 +119,7 @@ final class Messenger {
       return;
     }
     node.watches.touch(Messages.seq(delivery.request()));
-    String at = node.guard.takeReturnLine();
+    Location at = AnnouncedLines.decode(node.guard.takeReturnLine());
     if (wasReleased) {
       valueAudit.late(Messages.seq(delivery.request()), input);
     }

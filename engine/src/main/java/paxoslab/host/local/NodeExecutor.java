@@ -18,6 +18,7 @@ import paxoslab.host.Stage;
 import paxoslab.host.node.MachineHistory;
 import paxoslab.rules.HostRules;
 import paxoslab.solution.Solution;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -134,7 +135,7 @@ final class NodeExecutor {
     this.marshal = new Marshal(loaded.loader());
     this.probes = new Probes(guard);
     this.comparisons = new IdentityComparisons(code);
-    this.watches = new Watches(guard::takeAnswerLine);
+    this.watches = new Watches(() -> AnnouncedLines.decode(guard.takeAnswerLine()));
     this.effects =
         new TurnEffects(
             this::halt, code::here, () -> currentTask == null ? -1 : currentTask.delivery);
@@ -296,7 +297,7 @@ final class NodeExecutor {
   }
 
   /** Requests a disk sync, whose completion arrives as a timer stimulus. */
-  void requestSync(Runnable action, @Nullable String sourceLine) {
+  void requestSync(Runnable action, @Nullable Location sourceLine) {
     int timer = nextTimer++;
     timers.put(timer, action);
     effects.add(new Effect.DiskSync(timer, sourceLine));
@@ -308,7 +309,7 @@ final class NodeExecutor {
    * @param sourceLine the student's line that waits, if known
    * @param micros the length of the sleep or timeout; 0 if there is none
    */
-  void pause(LocalTask task, TaskTracer.Wait waitsFor, @Nullable String sourceLine, long micros) {
+  void pause(LocalTask task, TaskTracer.Wait waitsFor, @Nullable Location sourceLine, long micros) {
     task.depth = guard.depth();
     task.waitsFor = waitsFor;
     if (task.request != null && task.history.requestType == null) {
@@ -362,8 +363,8 @@ final class NodeExecutor {
   }
 
   /** The student's line that is calling the simulator, or null. */
-  @Nullable String callingLine() {
-    return lineOrSearchStack(guard.takeLine());
+  @Nullable Location callingLine() {
+    return lineOrSearchStack(AnnouncedLines.decode(guard.takeLine()));
   }
 
   /**
@@ -371,7 +372,7 @@ final class NodeExecutor {
    * search finds only the service's lines, so it is skipped while only the base runs, where it
    * would take a fifth of a run's time.
    */
-  @Nullable String lineOrSearchStack(@Nullable String knownLine) {
+  @Nullable Location lineOrSearchStack(@Nullable Location knownLine) {
     LocalTask task = currentTask;
     boolean startedByBase = task != null ? task.belongsToBase : inCallbackOfBase;
     // The base may have called the student's state machine, whose lines are on the stack.

@@ -7,6 +7,7 @@ import paxoslab.host.NodeLimits;
 import paxoslab.rules.RuleEntry;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Encoder;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -34,7 +35,7 @@ final class NodeOutput {
   /** The length of that text before truncation. */
   private long partialLength;
 
-  private @Nullable String partialSourceLine;
+  private @Nullable Location partialSourceLine;
   private int lines;
   private long characters;
 
@@ -72,7 +73,7 @@ final class NodeOutput {
   }
 
   /** A line of {@code env.log}. */
-  void log(String text, @Nullable String sourceLine) {
+  void log(String text, @Nullable Location sourceLine) {
     flush();
     node.effects.countPrinted(Math.min(text.length(), NodeLimits.MAX_LINE_LENGTH));
     add(text, text.length(), sourceLine);
@@ -82,7 +83,7 @@ final class NodeOutput {
    * Records a call of {@code env.claim}, by which a node states a value that others must agree
    * with. A bad value never fails the test.
    */
-  void claim(String key, @Nullable Object claimed, @Nullable String sourceLine) {
+  void claim(String key, @Nullable Object claimed, @Nullable Location sourceLine) {
     if (full) {
       return;
     }
@@ -108,7 +109,7 @@ final class NodeOutput {
 
   /** Text of {@code System.out} or {@code System.err}: any number of lines, or a part of one. */
   void print(String text) {
-    String sourceLine = node.guard.takePrintLine();
+    Location sourceLine = AnnouncedLines.decode(node.guard.takePrintLine());
     int from = 0;
     while (from < text.length()) {
       int lineFeed = text.indexOf('\n', from);
@@ -145,7 +146,7 @@ final class NodeOutput {
     partialLength = 0;
   }
 
-  private void add(String text, long length, @Nullable String sourceLine) {
+  private void add(String text, long length, @Nullable Location sourceLine) {
     String line = length <= NodeLimits.MAX_LINE_LENGTH ? text : truncate(text, length);
     node.stage.print(PeerPrint.processOutput(), node.now, node.name(), line);
     if (!full) {

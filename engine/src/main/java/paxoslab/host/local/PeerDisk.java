@@ -10,6 +10,7 @@ import paxoslab.host.Effect;
 import paxoslab.rules.Cause;
 import paxoslab.wire.EncodedItems;
 import paxoslab.wire.Encoder;
+import paxoslab.wire.Location;
 import paxoslab.wire.Patch;
 import paxoslab.wire.Value;
 
@@ -50,7 +51,7 @@ final class PeerDisk implements Disk {
 
   @Override
   public void write(String name, Object value) {
-    String at = line();
+    Location at = line();
     if (value == null) {
       throw node.effects.unsendable(
           null, "null can't be written as %s; to remove it, delete it".formatted(name), at);
@@ -83,7 +84,7 @@ final class PeerDisk implements Disk {
 
   @Override
   public void delete(String name) {
-    String at = line();
+    Location at = line();
     if (contents.remove(folder + name) != null) {
       node.effects.add(new Effect.DiskWrite(folder + name, null, at));
     }
@@ -113,7 +114,7 @@ final class PeerDisk implements Disk {
     node.guard.takeLine();
   }
 
-  private @Nullable String line() {
+  private @Nullable Location line() {
     node.checkRunning();
     return node.callingLine();
   }

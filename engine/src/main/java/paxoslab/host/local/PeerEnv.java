@@ -23,6 +23,7 @@ import paxoslab.host.node.NodeEnv;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.wire.Encoder;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /** The lab's implementation of a peer's {@link Env}. */
@@ -98,7 +99,7 @@ final class PeerEnv implements NodeEnv {
   public <R> RpcFuture<R> call(String peer, Request<R> request) {
     node.checkRunning();
     refuseAlone("env.call");
-    String at = node.lineOrSearchStack(node.guard.takeLineOf(request));
+    Location at = node.lineOrSearchStack(AnnouncedLines.decode(node.guard.takeLineOf(request)));
     runtime.checkMaySend(at);
     List<String> peers = node.nodes.names();
     int to = peer == null ? -1 : peers.indexOf(peer);
@@ -122,7 +123,7 @@ final class PeerEnv implements NodeEnv {
     }
   }
 
-  private void requireSensible(int to, Request<?> request, @Nullable String at) {
+  private void requireSensible(int to, Request<?> request, @Nullable Location at) {
     boolean isVote = request instanceof PrepareArgs || request instanceof AcceptArgs;
     if (isVote && Messages.ballot(request) < 0) {
       // A sum that overflows is far below 0; one from "no ballot yet" is just below.
@@ -148,7 +149,7 @@ final class PeerEnv implements NodeEnv {
   }
 
   /** The value of a forgotten instance is missing for another reason than any other. */
-  private Error withoutValue(Request<?> request, @Nullable String at) {
+  private Error withoutValue(Request<?> request, @Nullable Location at) {
     int seq = Messages.seq(request);
     int min = node.watches.min();
     String text =
@@ -176,7 +177,10 @@ final class PeerEnv implements NodeEnv {
     Objects.requireNonNull(task, "the task to spawn");
     // Other code announces no lines, so the guard would still have that of an earlier call.
     runtime.spawn(
-        task, node.code.isStudents(task.getClass().getName()) ? node.guard.peekLine() : null);
+        task,
+        node.code.isStudents(task.getClass().getName())
+            ? AnnouncedLines.decode(node.guard.peekLine())
+            : null);
   }
 
   @Override
@@ -189,13 +193,13 @@ final class PeerEnv implements NodeEnv {
   }
 
   @Override
-  public void sleep(Duration d, @Nullable String at) {
+  public void sleep(Duration d, @Nullable Location at) {
     long nanos = TimeUnit.NANOSECONDS.convert(d);
     runtime.sleep(GuardRuntime.micros(nanos, TimeUnit.NANOSECONDS), at);
   }
 
   @Override
-  public @Nullable String line() {
+  public @Nullable Location line() {
     return node.callingLine();
   }
 
@@ -225,7 +229,7 @@ final class PeerEnv implements NodeEnv {
   public void log(String format, Object... args) {
     node.checkRunning();
     // Take the line first, because an argument's toString may call the Env too.
-    String line = node.guard.takeLine();
+    Location line = AnnouncedLines.decode(node.guard.takeLine());
     String text = LogFormat.format(String.valueOf(format), args);
     if (!node.output.discardIfPolled()) {
       node.output.log(text, node.lineOrSearchStack(line));

@@ -15,7 +15,9 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.bytecode.RecordMethods;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
+import paxoslab.wire.Place;
 
 /**
  * Finds the student's own lines in stack traces.
@@ -58,8 +60,8 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
   }
 
   /** The student's frames as "PaxosPeer.start, PaxosPeer.java:41", innermost first. */
-  List<String> frames(StackTraceElement[] stack) {
-    List<String> frames = new ArrayList<>();
+  List<Location> frames(StackTraceElement[] stack) {
+    List<Location> frames = new ArrayList<>();
     for (StackTraceElement frame : stack) {
       if (isAnotherTasks(frame.getClassName())) {
         break;
@@ -80,7 +82,7 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
   }
 
   /** As {@link #frames}, for a waiting task: the lab's own frames lie above the student's. */
-  List<String> framesOfWaiting(StackTraceElement[] stack) {
+  List<Location> framesOfWaiting(StackTraceElement[] stack) {
     int first = 0;
     while (first < stack.length && !isStudents(stack[first])) {
       first++;
@@ -112,7 +114,7 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
   }
 
   /** The student's innermost line on the current thread, or null. */
-  @Nullable String here() {
+  @Nullable Location here() {
     return stack(1).stream().findFirst().map(StudentCode::line).orElse(null);
   }
 
@@ -157,8 +159,8 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
   }
 
   /** "PaxosPeer.java:41". */
-  static String line(StackTraceElement frame) {
-    return frame.getFileName() + ":" + frame.getLineNumber();
+  static Location line(StackTraceElement frame) {
+    return new Place(String.valueOf(frame.getFileName()), frame.getLineNumber());
   }
 
   /**
@@ -172,11 +174,12 @@ record StudentCode(String own, String below, @Nullable String base, String api) 
    * "PaxosPeer.start, PaxosPeer.java:41". An anonymous class goes by the class around it: the
    * number that the compiler gives it is nowhere in the source.
    */
-  static String describe(StackTraceElement frame) {
+  static Location describe(StackTraceElement frame) {
     String type = frame.getClassName();
     type = type.substring(type.lastIndexOf('.') + 1);
     type = type.replaceAll("\\$\\d+(?=\\$|$)", "").replaceAll("\\$\\d+", ".");
-    return method(type.replace('$', '.'), frame.getMethodName()) + ", " + line(frame);
+    return new Location.InMethod(
+        method(type.replace('$', '.'), frame.getMethodName()), line(frame));
   }
 
   /**

@@ -6,6 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.WaitingTask;
+import paxoslab.wire.Location;
 
 /**
  * A task's calls and latest waits. It may outlive the task, so it holds none of the student's
@@ -33,7 +34,7 @@ final class TaskHistory {
   @Nullable String requestType;
 
   /** The student's line of the latest wait, or null. */
-  @Nullable String line;
+  @Nullable Location line;
 
   /** When that wait began, or the task ended. */
   long since;
@@ -41,7 +42,7 @@ final class TaskHistory {
   // As in WaitingTask.Life.
   int startInput;
   int waitInput;
-  @Nullable String spawnLine;
+  @Nullable Location spawnLine;
 
   TaskHistory(long began) {
     this.began = began;
@@ -55,7 +56,7 @@ final class TaskHistory {
     calls.set(call - firstCall);
   }
 
-  void recordWait(@Nullable String at, long now, long micros) {
+  void recordWait(@Nullable Location at, long now, long micros) {
     if (waits == 0 || !Objects.equals(at, line)) {
       waits = 0;
       firstWait = now;
@@ -66,7 +67,7 @@ final class TaskHistory {
     waitMicros = micros;
   }
 
-  TaskSnapshot snapshot(TaskSnapshot.State state, List<String> stack) {
+  TaskSnapshot snapshot(TaskSnapshot.State state, List<Location> stack) {
     List<Integer> numbers =
         calls == null ? List.of() : calls.stream().mapToObj(bit -> firstCall + bit).toList();
     return new TaskSnapshot(

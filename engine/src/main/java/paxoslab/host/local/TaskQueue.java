@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
 import paxoslab.host.WaitingTask;
+import paxoslab.wire.Location;
 
 /** A peer's tasks: those that wait, and those that can run, first come first served. */
 final class TaskQueue {
@@ -20,7 +22,7 @@ final class TaskQueue {
   private final Set<LocalTask> alive = new LinkedHashSet<>();
 
   /** By the line of its last wait: the task that ended most recently. */
-  private final Map<String, TaskHistory> ended = new LinkedHashMap<>();
+  private final Map<Location, TaskHistory> ended = new LinkedHashMap<>();
 
   /** The long timers that will run a callback. */
   final Set<TaskSnapshot> timers = new LinkedHashSet<>();
@@ -98,8 +100,11 @@ final class TaskQueue {
 
   /** The lines at which they wait, as an addition to a sentence; or "". */
   String waitingLines() {
-    List<String> lines =
+    List<Location> lines =
         waiting().stream().map(WaitingTask::at).filter(Objects::nonNull).distinct().toList();
-    return lines.isEmpty() ? "" : "; tasks wait at " + String.join(", ", lines);
+    return lines.isEmpty()
+        ? ""
+        : "; tasks wait at "
+            + lines.stream().map(Location::toString).collect(Collectors.joining(", "));
   }
 }

@@ -12,6 +12,7 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.wire.Encoder;
+import paxoslab.wire.Location;
 
 /**
  * Collects the effects of a node's code, such as messages and timers, during each {@linkplain
@@ -24,7 +25,7 @@ import paxoslab.wire.Encoder;
 final class TurnEffects {
   final UsageMeter usage = new UsageMeter();
   private final Runnable halt;
-  private final Supplier<@Nullable String> currentLine;
+  private final Supplier<@Nullable Location> currentLine;
   private final IntSupplier currentDelivery;
   private List<Effect> effects = new ArrayList<>();
 
@@ -40,7 +41,8 @@ final class TurnEffects {
    * @param halt stops the peer's code
    * @param currentLine returns the line of the student's code that is running, or null
    */
-  TurnEffects(Runnable halt, Supplier<@Nullable String> currentLine, IntSupplier currentDelivery) {
+  TurnEffects(
+      Runnable halt, Supplier<@Nullable Location> currentLine, IntSupplier currentDelivery) {
     this.currentDelivery = currentDelivery;
     this.halt = halt;
     this.currentLine = currentLine;
@@ -105,18 +107,18 @@ final class TurnEffects {
   }
 
   /** Records an error that ends the test, as {@link #fault(Effect.Fault)} does. */
-  Error fault(RuleEntry rule, String text, @Nullable String where) {
+  Error fault(RuleEntry rule, String text, @Nullable Location where) {
     return fault(new Effect.Fault(rule, text, where, List.of()));
   }
 
   /** Reports a misuse of the API that counts as an exception, though none was thrown. */
-  Error misuse(Cause cause, String text, @Nullable String where) {
+  Error misuse(Cause cause, String text, @Nullable Location where) {
     RuleEntry rule = HostRules.EXCEPTION_ESCAPED;
     return fault(new Effect.Fault(rule, text, where, List.of(), cause));
   }
 
   /** Reports a value that can't be sent. */
-  Error unsendable(Encoder.UnsendableException e, @Nullable String where) {
+  Error unsendable(Encoder.UnsendableException e, @Nullable Location where) {
     String text = String.valueOf(e.getMessage());
     if (e instanceof Encoder.TooLongException) {
       return tooLong(Cause.VALUE_TOO_LONG, text, where);
@@ -125,11 +127,11 @@ final class TurnEffects {
         e instanceof Encoder.NullValueException ? Cause.NULL_VALUE : null, text, where);
   }
 
-  Error tooLong(Cause cause, String text, @Nullable String where) {
+  Error tooLong(Cause cause, String text, @Nullable Location where) {
     return fault(new Effect.Fault(HostRules.RUN_LIMITS, text, where, List.of(), cause));
   }
 
-  Error unsendable(@Nullable Cause cause, String text, @Nullable String where) {
+  Error unsendable(@Nullable Cause cause, String text, @Nullable Location where) {
 
     RuleEntry rule = HostRules.UNSENDABLE_VALUE;
     return fault(new Effect.Fault(rule, text, where, List.of(), cause));

@@ -21,6 +21,7 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Encoder;
+import paxoslab.wire.Location;
 
 /** Wraps a server's Paxos peer, so that the server's calls appear in the trace. */
 final class WatchedPaxos implements Paxos {
@@ -35,7 +36,7 @@ final class WatchedPaxos implements Paxos {
   @Override
   public void start(int seq, Object value) {
     node.checkRunning();
-    String at = node.guard.takeLine();
+    Location at = AnnouncedLines.decode(node.guard.takeLine());
     node.watches.watch(seq);
     try {
       Effect.StartCalled start = new Effect.StartCalled(seq, Encoder.proposal(value), at);
@@ -85,7 +86,7 @@ final class WatchedPaxos implements Paxos {
   @Override
   public void done(int seq) {
     node.checkRunning();
-    node.effects.add(new Effect.DoneCalled(seq, node.guard.takeLine()));
+    node.effects.add(new Effect.DoneCalled(seq, AnnouncedLines.decode(node.guard.takeLine())));
     node.runPeerCall("done", () -> peer.done(seq));
   }
 

@@ -16,6 +16,7 @@ import paxoslab.api.Status;
 import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.wire.Encoder;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -69,9 +70,9 @@ final class Watches {
   private boolean hasReportedStrayValue;
 
   /** Tells the student's line that gave the latest answer. */
-  private final Supplier<@Nullable String> line;
+  private final Supplier<@Nullable Location> line;
 
-  Watches(Supplier<@Nullable String> line) {
+  Watches(Supplier<@Nullable Location> line) {
     this.line = line;
   }
 

@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Env;
 import paxoslab.api.RpcFuture;
+import paxoslab.wire.Location;
 
 /** Extends a node's {@link Env} with the operations that the simulator's own code needs. */
 public interface NodeEnv extends Env {
@@ -30,8 +31,8 @@ public interface NodeEnv extends Env {
   long encodedSize(Object value);
 
   /** Sleeps in the simulator's own code, on behalf of the student's line {@code at}, if any. */
-  void sleep(Duration duration, @Nullable String at);
+  void sleep(Duration duration, @Nullable Location at);
 
   /** The student's line that runs now, or null. To find it may cost more than a sleep. */
-  @Nullable String line();
+  @Nullable Location line();
 }

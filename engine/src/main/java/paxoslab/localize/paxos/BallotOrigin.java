@@ -7,6 +7,7 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.host.Effect;
 import paxoslab.localize.replay.FailedRun;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -15,7 +16,7 @@ import paxoslab.wire.Messages;
  */
 public record BallotOrigin(FailedRun run) {
   /** The last line that computed the request's ballot before it was sent. */
-  public Optional<String> line() {
+  public Optional<Location> line() {
     return run.violatingEvent instanceof Send send && send.msg() instanceof PrepareArgs
         ? stackThatComputedBallot(send).stream().findFirst()
         : lineOfUnpreparedBallot();
@@ -25,7 +26,7 @@ public record BallotOrigin(FailedRun run) {
    * For an accept without a prepare, finds the call that computed its ballot. Code that also
    * computed the prepared ballot is correct, so its caller is blamed.
    */
-  private Optional<String> lineOfUnpreparedBallot() {
+  private Optional<Location> lineOfUnpreparedBallot() {
     if (!(run.violatingEvent instanceof Send accept && accept.msg() instanceof AcceptArgs wrong)) {
       return Optional.empty();
     }
@@ -39,7 +40,7 @@ public record BallotOrigin(FailedRun run) {
         || prepares.stream().anyMatch(send -> Messages.ballot(send.msg()) == wrong.n())) {
       return Optional.empty();
     }
-    List<String> prepareStack = stackThatComputedBallot(prepares.get(prepares.size() - 1));
+    List<Location> prepareStack = stackThatComputedBallot(prepares.get(prepares.size() - 1));
     return stackThatComputedBallot(accept).stream()
         .filter(line -> !prepareStack.contains(line))
         .findFirst();
@@ -49,12 +50,12 @@ public record BallotOrigin(FailedRun run) {
    * The student's stack frames where a request's ballot was computed, in the {@linkplain
    * paxoslab.host.Host turn} that sent it.
    */
-  private List<String> stackThatComputedBallot(Send send) {
+  private List<Location> stackThatComputedBallot(Send send) {
     int turn = run.blamedNodeReplay().turnStartedBy(send.cause());
     if (turn < 0) {
       return List.of();
     }
-    List<String> stack = List.of();
+    List<Location> stack = List.of();
     for (Effect effect : run.blamedNodeReplay().locateNumber(Messages.ballot(send.msg()), turn)) {
       if (effect instanceof Effect.SendRequest sent && sent.request().equals(send.msg())) {
         break;

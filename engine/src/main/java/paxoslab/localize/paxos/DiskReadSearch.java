@@ -28,8 +28,8 @@ import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.MinIs;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Restart;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
-import paxoslab.wire.Place;
 import paxoslab.wire.Value;
 
 /**
@@ -43,7 +43,7 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
   private static final int MAX_MISSING = 5;
 
   /** A read, and the event that began its turn. */
-  record Read(int event, @Nullable String line) {}
+  record Read(int event, @Nullable Location line) {}
 
   /** Empty unless the node restarted from its disk after the violation's evidence begins. */
   public static Optional<DiskReadSearch> of(FailedRun run) {
@@ -194,10 +194,10 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
         .because(Cause.UNWRITTEN);
   }
 
-  private @Nullable String lineOfRead(String name) {
+  private @Nullable Location lineOfRead(String name) {
     return Optional.ofNullable(reads.get(name))
         .map(Read::line)
-        .map(Place::withoutMethod)
+        .map(Location::withoutMethod)
         .orElse(null);
   }
 

@@ -23,8 +23,8 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.PeerAnswer;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.VirtualTime;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
-import paxoslab.wire.Place;
 
 /**
  * Finds where a Paxos peer lost state, such as a promise, an accepted proposal or a decision. The
@@ -55,12 +55,12 @@ public final class LostStateSearch {
    * @param cause how the peer lost the state
    * @param keptMicros how long it kept the state, if only time made it wrong; else 0
    */
-  record Loss(int turn, @Nullable String line, boolean proved, Cause cause, long keptMicros) {
+  record Loss(int turn, @Nullable Location line, boolean proved, Cause cause, long keptMicros) {
     /**
      * A loss at a line. It isn't proved to be the bug, because the line may have been given wrong
      * data.
      */
-    static Loss atLine(int turn, @Nullable String line) {
+    static Loss atLine(int turn, @Nullable Location line) {
       return new Loss(turn, line, /* proved= */ false, Cause.STATE_LOST, /* keptMicros= */ 0);
     }
   }
@@ -119,7 +119,7 @@ public final class LostStateSearch {
     } else if (isWrongRejection() && handlesBallotOfSameInstance(lossTurn, wrongReply)) {
       return Optional.empty(); // The violation already says what the peer had promised.
     }
-    String line =
+    Location line =
         peer.lineThatChanges(lossTurn, lines -> peer.replyMatches(probe, lossTurn, lines));
     return Optional.of(Loss.atLine(lossTurn, line));
   }
@@ -139,11 +139,11 @@ public final class LostStateSearch {
     long keptMicros = idleSince + microsToExpiry - peer.inputOf(storedTurn).nowMicros();
     // If the acceptor should have rejected, look for the condition that checked the time.
     boolean shouldHaveRejected = !run.isAbout(Rules.PROMISE_HONEST) && !isWrongRejection();
-    String line =
+    Location line =
         shouldHaveRejected
             ? new WrongConditionSearch(run)
                 .lineOfWrongReply()
-                .map(Place::withoutMethod)
+                .map(Location::withoutMethod)
                 .orElse(null)
             : null;
     return new Loss(storedTurn, line, /* proved= */ line != null, Cause.STATE_EXPIRED, keptMicros);

@@ -20,7 +20,7 @@ import paxoslab.localize.replay.PeerReplay;
 import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Place;
+import paxoslab.wire.Location;
 
 /**
  * Finds the line at which a server of the Paxos-based key-value store applied a chosen write
@@ -141,7 +141,7 @@ public record MisappliedOperation(
     if (error == 0 || error == UNKNOWN) {
       return Optional.empty();
     }
-    Optional<String> condition =
+    Optional<Location> condition =
         server
             .inversions()
             .innermostFixingInversion(
@@ -153,7 +153,7 @@ public record MisappliedOperation(
                             server.lastTurnEffects(turns), originalEffects));
     if (condition.isPresent()) {
       return Optional.of(
-          describeMishandledDecision(finding, turn, Place.withoutMethod(condition.get())));
+          describeMishandledDecision(finding, turn, condition.get().withoutMethod()));
     }
     // A server that never checks for duplicates has no such condition.
     return suspect.isRepeated()
@@ -161,7 +161,7 @@ public record MisappliedOperation(
         : Optional.empty();
   }
 
-  private Finding describeMishandledDecision(Finding finding, int turn, String line) {
+  private Finding describeMishandledDecision(Finding finding, int turn, Location line) {
     if (!suspect.isRepeated()) {
       return withLine(finding, readStep(turn, suspect.seq()), line, Cause.WRITE_LEFT_OUT);
     }
@@ -184,7 +184,7 @@ public record MisappliedOperation(
   }
 
   private Finding describeAppliedTwice(Finding finding, int turn) {
-    String line =
+    Location line =
         reads.get(turn).stream().filter(this::readsSuspectsDecision).findFirst().orElseThrow().at();
     String text =
         "%s's status(%d) returned CHOSEN more than once, at %s"
@@ -230,18 +230,18 @@ public record MisappliedOperation(
    * Finds the line that applies the write in this turn. It is the first line after the {@code
    * status} call that doesn't also run when the server applies the get.
    */
-  private Optional<String> lineOfWrite(int turn) {
+  private Optional<Location> lineOfWrite(int turn) {
     int getTurn = firstTurnReadingDecision(log.getInstance());
     if (getTurn <= turn || getTurn > MAX_TURN) {
       return Optional.empty();
     }
-    String readLine = decisionsReadIn(turn).get(0).at();
-    List<String> linesOfGet = server.lines(getTurn);
+    Location readLine = decisionsReadIn(turn).get(0).at();
+    List<Location> linesOfGet = server.lines(getTurn);
     return server.lines(turn).stream()
-        .dropWhile(line -> !Place.withoutMethod(line).equals(readLine))
+        .dropWhile(line -> !line.withoutMethod().equals(readLine))
         .filter(line -> !linesOfGet.contains(line))
         .findFirst()
-        .map(Place::withoutMethod);
+        .map(Location::withoutMethod);
   }
 
   private List<StatusCalled> decisionsReadIn(int turn) {
@@ -291,7 +291,8 @@ public record MisappliedOperation(
    * Returns the violation with the server as the blamed node, and with this cause and line. If the
    * step has an event, it joins the evidence as the moment at which the line ran.
    */
-  private Finding withLine(Finding finding, Finding.Step step, @Nullable String line, Cause cause) {
+  private Finding withLine(
+      Finding finding, Finding.Step step, @Nullable Location line, Cause cause) {
     Finding explained =
         finding.at(finding.at(), get.reply().from()).withSteps(step.blamed(true)).because(cause);
     List<Integer> evidence = finding.evidenceWith(Stream.of(suspect.operation().call().id()));

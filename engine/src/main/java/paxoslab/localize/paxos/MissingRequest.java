@@ -11,6 +11,7 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 
 /**
  * Finds the condition at which a Paxos peer stopped although it still had to send a request. It
@@ -39,7 +40,7 @@ public final class MissingRequest {
    * Returns the line at which the peer stopped. If it never sent a prepare, the turn of the start
    * call is searched. Otherwise the turns after its last request are, latest first.
    */
-  public Optional<String> line() {
+  public Optional<Location> line() {
     int lastSendingTurn = lastSendingTurn();
     int startTurn = peer.turnStartedBy(finding.at());
     IntStream turns =
@@ -60,7 +61,7 @@ public final class MissingRequest {
    * Handles a peer that has no retry loop. Returns the line at which a task woke from a sleep that
    * followed a timeout, and then neither sent a request nor slept again.
    */
-  private Optional<String> lineAfterPause(int lastSendingTurn) {
+  private Optional<Location> lineAfterPause(int lastSendingTurn) {
     return IntStream.range(lastSendingTurn + 1, peer.turnCount())
         .filter(turn ->
             index
@@ -110,7 +111,7 @@ public final class MissingRequest {
         .isPresent();
   }
 
-  private Optional<String> lineThatStops(int turn) {
+  private Optional<Location> lineThatStops(int turn) {
     // An inversion also counts if it makes the peer sleep and then send the request.
     boolean originallySetsTimer = setsTimer(peer.lastTurnEffects(peer.turnsUpTo(turn)));
     return peer.inversions()

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.host.Effect;
@@ -11,6 +12,7 @@ import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.localize.replay.PeerReplay;
 import paxoslab.trace.TraceEvent.StatusIs;
+import paxoslab.wire.Location;
 
 /** Queries the replay of a store's server for its values and its calls to its Paxos peer. */
 public record ServerReplay(PeerReplay server) {
@@ -39,11 +41,11 @@ public record ServerReplay(PeerReplay server) {
   }
 
   /** The line at which a store's server learned its last decision. */
-  public Optional<String> lineOfDecision() {
+  public Optional<Location> lineOfDecision() {
     return statusCallsByTurn(server.turnCount() - 1).stream()
         .flatMap(List::stream)
-        .filter(read -> read.fate() == Fate.CHOSEN && read.at() != null)
-        .map(read -> String.valueOf(read.at()))
+        .filter(read -> read.fate() == Fate.CHOSEN)
+        .flatMap(read -> Stream.ofNullable(read.at()))
         .reduce((earlier, later) -> later);
   }
 

@@ -16,6 +16,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -48,7 +49,7 @@ public final class StaleMessage {
   // ---- votes ----
 
   /** The line at which a vote from another round or phase entered the current one. */
-  public Optional<String> lineOfVote() {
+  public Optional<Location> lineOfVote() {
     int lastTurn = peer.turnStartedBy(violatingEvent.cause());
     if (lastTurn < 0) {
       return Optional.empty();
@@ -138,7 +139,7 @@ public final class StaleMessage {
     }
     IntPredicate hasRisen =
         lines -> lastOf(minAfterEachTurn(peer.replay(peer.turnsUpTo(riseTurn, lines)))) >= min;
-    String line = riseTurn < 0 ? peer.firstLine(turn) : peer.lineThatChanges(turn, hasRisen);
+    Location line = riseTurn < 0 ? peer.firstLine(turn) : peer.lineThatChanges(turn, hasRisen);
     return Optional.ofNullable(line)
         .map(place ->
             run.withRelatedLine(

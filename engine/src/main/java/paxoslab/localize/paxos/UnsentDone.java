@@ -12,7 +12,7 @@ import paxoslab.localize.replay.InversionSearch;
 import paxoslab.localize.replay.PeerReplay;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Place;
+import paxoslab.wire.Location;
 
 /**
  * Finds out why a Paxos peer doesn't report a call of {@code done} to the other peers. Replays of
@@ -47,7 +47,7 @@ public final class UnsentDone {
 
   private Optional<Finding> search() {
     String reason = "this condition kept done(%d) from sending".formatted(done.seq());
-    Optional<String> condition =
+    Optional<Location> condition =
         peer.inversions()
             .invertEachCondition(doneTurn, doneTurn)
             .filter(trial -> informsMorePeers(trial.effects()))
@@ -56,7 +56,7 @@ public final class UnsentDone {
             .min(Comparator.comparingInt(location -> location.stack().size()))
             .map(Effect.Located::at);
     return blameEarlierChange()
-        .map(change -> change.withNote(condition.map(Place::withoutMethod).orElse(null), reason))
+        .map(change -> change.withNote(condition.map(Location::withoutMethod).orElse(null), reason))
         .or(() -> condition.map(line -> run.withRelatedLine(line, reason)));
   }
 

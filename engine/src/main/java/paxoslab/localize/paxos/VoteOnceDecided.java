@@ -24,6 +24,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.StatusIs;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
 
 /**
@@ -76,7 +77,7 @@ public final class VoteOnceDecided {
       return Optional.empty();
     }
     // A promise may omit an acceptance that was never stored. Then blame the accept handler's line.
-    String acceptLine = lineOfLastReply(withChoose);
+    Location acceptLine = lineOfLastReply(withChoose);
     boolean unstored =
         run.isAbout(Rules.PROMISE_HONEST)
             && acceptLine != null
@@ -84,7 +85,7 @@ public final class VoteOnceDecided {
     return Optional.of(describe(decision, experiment, unstored ? acceptLine : finding.where()));
   }
 
-  private Finding describe(Decision decision, Experiment experiment, @Nullable String line) {
+  private Finding describe(Decision decision, Experiment experiment, @Nullable Location line) {
     String name = index.name(violatingEvent.peer());
     String caption = "%s learned the decision, and now %s".formatted(name, experiment.behaviour());
     String sentence =
@@ -152,7 +153,7 @@ public final class VoteOnceDecided {
   }
 
   /** The line at which a fresh peer replies to the last of these requests, or null. */
-  private @Nullable String lineOfLastReply(List<Request<?>> requests) {
+  private @Nullable Location lineOfLastReply(List<Request<?>> requests) {
     return peer.lastTurnEffects(turns(requests)).stream()
         .filter(Effect.SendReply.class::isInstance)
         .map(effect -> ((Effect.SendReply) effect).at())

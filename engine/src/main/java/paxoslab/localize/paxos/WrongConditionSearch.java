@@ -23,8 +23,8 @@ import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
-import paxoslab.wire.Place;
 
 /**
  * Finds the wrong condition in a Paxos peer's code. The line that sends a violating message is
@@ -71,7 +71,7 @@ public final class WrongConditionSearch {
    * Finds the condition that made an acceptor reply ok when it had to reject, or made a learner
    * ignore a choose message, which announces a decision.
    */
-  public Optional<String> lineOfWrongReply() {
+  public Optional<Location> lineOfWrongReply() {
     boolean isChoose = finding.violates(Rules.CHOOSE_BELIEVED);
     Predicate<List<Effect>> isCorrect = isChoose ? this::knowsTheDecision : this::rejectsForPromise;
     return violationTurn < 0
@@ -116,7 +116,7 @@ public final class WrongConditionSearch {
   // ---- an unjustified request ----
 
   /** The condition at which the proposer misread the promise whose value it had to adopt. */
-  public Optional<String> lineOfWrongAdoption() {
+  public Optional<Location> lineOfWrongAdoption() {
     return responseTurns(highestAcceptedFirst())
         .limit(MAX_TURNS)
         .flatMap(turn -> lineThatSelectsValue(turn).stream())
@@ -127,8 +127,8 @@ public final class WrongConditionSearch {
    * A condition that changes the accept's value, but not its time. Sending it earlier, with fewer
    * promises, would give the right value only by chance.
    */
-  private Optional<String> lineThatSelectsValue(int turn) {
-    List<String> lines =
+  private Optional<Location> lineThatSelectsValue(int turn) {
+    List<Location> lines =
         peer.inversions()
             .invertEachCondition(turn, violationTurn)
             .filter(trial -> proposesRequiredValue(trial.effects()))
@@ -136,7 +136,7 @@ public final class WrongConditionSearch {
             .flatMap(trial -> Stream.ofNullable(trial.location().at()))
             .toList();
     return lines.stream()
-        .filter(line -> Place.methodOf(line).equals(Place.methodOf(lines.get(0))))
+        .filter(line -> line.methodOrLine().equals(lines.get(0).methodOrLine()))
         .reduce((earlier, later) -> later);
   }
 
@@ -159,13 +159,13 @@ public final class WrongConditionSearch {
   }
 
   /** Searches the first method of a turn, which is the one that reads the reply. */
-  private Optional<String> searchResponseHandler(int turn, Predicate<List<Effect>> isCorrect) {
+  private Optional<Location> searchResponseHandler(int turn, Predicate<List<Effect>> isCorrect) {
     return peer.inversions()
         .lastFixingConditionInFirstMethod(turn, violationTurn, Effect.Located::at, isCorrect);
   }
 
   /** The condition that let the latest start launch another proposer for the same instance. */
-  public Optional<String> lineOfRivalProposer() {
+  public Optional<Location> lineOfRivalProposer() {
     List<Integer> starts = startTurns(peer.turnCount() - 1);
     int latest = starts.isEmpty() ? 0 : starts.get(starts.size() - 1);
     return peer.inversions()
@@ -180,7 +180,7 @@ public final class WrongConditionSearch {
    * The condition that let a second start of an instance launch a second proposer; empty if the
    * wrong request is also sent without it.
    */
-  public Optional<String> lineOfSecondStart() {
+  public Optional<Location> lineOfSecondStart() {
     List<Integer> starts = startTurns(violationTurn);
     return starts.size() < 2
         ? Optional.empty()
@@ -232,7 +232,7 @@ public final class WrongConditionSearch {
    * Returns the violation with the rejection or timeout of this turn, and the line that counted it
    * as a vote.
    */
-  private Finding describeMiscount(int turn, String line) {
+  private Finding describeMiscount(int turn, Location line) {
     TraceEvent response = triggerOf(turn).orElseThrow();
     String acceptor = index.name(index.request(response).orElseThrow().to());
     String template =

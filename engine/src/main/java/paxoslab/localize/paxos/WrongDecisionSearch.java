@@ -14,8 +14,8 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.StatusIs;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
-import paxoslab.wire.Place;
 
 /**
  * Finds the line that recorded a wrong decision. The trace has only the line of {@code status} that
@@ -46,7 +46,7 @@ public final class WrongDecisionSearch {
     if (turn < 0 || isWrongAfter.test(0) || !isWrongAfter.test(PeerReplay.ALL_LINES)) {
       return Optional.empty();
     }
-    String line = peer.lineThatChanges(turn, isWrongAfter);
+    Location line = peer.lineThatChanges(turn, isWrongAfter);
     if (line == null) {
       return Optional.empty();
     }
@@ -57,7 +57,7 @@ public final class WrongDecisionSearch {
     // A handler, or the work on another instance, may be correct, so status remains the first line
     // to read.
     Finding withRequest =
-        withEvidence(run.finding, status.cause()).withNote(Place.withoutMethod(line), reason);
+        withEvidence(run.finding, status.cause()).withNote(line.withoutMethod(), reason);
     return Optional.of(blameRestart(withRequest));
   }
 

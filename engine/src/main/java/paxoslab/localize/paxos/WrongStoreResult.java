@@ -19,8 +19,8 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent.Reply;
 import paxoslab.trace.TraceEvent.Send;
+import paxoslab.wire.Location;
 import paxoslab.wire.Messages;
-import paxoslab.wire.Place;
 
 /**
  * Finds the line that led to a wrong result of the Paxos-based key-value store, when a client
@@ -94,7 +94,7 @@ public final class WrongStoreResult {
    * its calls to Paxos. The line may still be correct, such as a duplicate check whose table was
    * filled wrongly.
    */
-  private Optional<String> conditionThatAllowsDone(Reply reply) {
+  private Optional<Location> conditionThatAllowsDone(Reply reply) {
     PeerReplay server = run.replay(reply.from());
     int requestTurn = server.turnStartedBy(reply.cause());
     if (requestTurn < 0
@@ -144,7 +144,7 @@ public final class WrongStoreResult {
         .flatMap(done -> conditionThatAllowsDone(done).map(line -> blameUnchosenDone(done, line)));
   }
 
-  private Finding blameUnchosenDone(Reply done, String line) {
+  private Finding blameUnchosenDone(Reply done, Location line) {
     Send request = index.request(done).orElseThrow();
     String text =
         "%s replied DONE to %s's %s, which was never chosen"
@@ -155,8 +155,7 @@ public final class WrongStoreResult {
     return finding
         .followedBy(text)
         .at(finding.at(), done.from())
-        .shownBy(
-            finding.evidenceWith(Stream.of(done.id(), request.id())), Place.withoutMethod(line))
+        .shownBy(finding.evidenceWith(Stream.of(done.id(), request.id())), line.withoutMethod())
         .because(Cause.WRITE_LEFT_OUT)
         .marking(List.of(done.id(), finding.at()))
         .withNote(line, ALLOWS_DONE);

@@ -13,7 +13,7 @@ import paxoslab.rules.ViolatedRule;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Place;
+import paxoslab.wire.Location;
 
 /**
  * A finished run and its violation, as the input of the searches for the responsible line. It
@@ -79,7 +79,7 @@ public final class FailedRun {
    * The first line that the blamed node ran for the input that made it send the violating message;
    * empty if the violation is a method's result.
    */
-  public Optional<String> entryLine() {
+  public Optional<Location> entryLine() {
     int turn =
         violatingEvent instanceof TraceEvent.Result
             ? -1
@@ -93,13 +93,13 @@ public final class FailedRun {
   }
 
   /** Returns the violation with a line, and the reason for naming that line. */
-  public Finding withRelatedLine(String line, String reason) {
-    String place = Place.withoutMethod(line);
+  public Finding withRelatedLine(Location line, String reason) {
+    Location place = line.withoutMethod();
     return finding.shownBy(finding.evidence(), place).withNote(place, reason);
   }
 
   /** Like {@link #withRelatedLine}, for a line whose change gave the correct result in a replay. */
-  public Finding withProvedLine(String line) {
-    return finding.shownBy(finding.evidence(), Place.withoutMethod(line)).proved();
+  public Finding withProvedLine(Location line) {
+    return finding.shownBy(finding.evidence(), line.withoutMethod()).proved();
   }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.host.Effect;
 import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
-import paxoslab.wire.Place;
+import paxoslab.wire.Location;
 
 /**
  * Looks for a wrong condition in the student's code by inverting conditions in a replay. If a peer
@@ -77,7 +77,7 @@ public final class InversionSearch {
    * @param isCorrect tests whether the peer is correct after these turns, the last of which is
    *     changed
    */
-  public Optional<String> firstFixingInversion(
+  public Optional<Location> firstFixingInversion(
       int turn, Predicate<List<IsolatedPeer.Turn>> isCorrect) {
     return fixingChanges(Stimulus.Deny::new, turn, 0, isCorrect)
         .findFirst()
@@ -86,7 +86,8 @@ public final class InversionSearch {
   }
 
   /** Like {@link #firstFixingInversion}, but tries only conditions. */
-  private Optional<String> firstCondition(int turn, Predicate<List<IsolatedPeer.Turn>> isCorrect) {
+  private Optional<Location> firstCondition(
+      int turn, Predicate<List<IsolatedPeer.Turn>> isCorrect) {
     return fixingChanges(Stimulus.Invert::new, turn, 0, isCorrect)
         .findFirst()
         .map(Effect.Located::at);
@@ -98,7 +99,7 @@ public final class InversionSearch {
    *
    * @param skipped the number of the turn's conditions that come too early to matter
    */
-  public Optional<String> innermostFixingInversion(
+  public Optional<Location> innermostFixingInversion(
       int turn, int skipped, Predicate<List<IsolatedPeer.Turn>> isCorrect) {
     return fixingChanges(Stimulus.Deny::new, turn, 0, isCorrect)
         .findFirst()
@@ -127,7 +128,7 @@ public final class InversionSearch {
    *
    * @param isCorrect tests the effects from {@code turn} to {@code lastTurn}
    */
-  public Optional<String> lastFixingCondition(
+  public Optional<Location> lastFixingCondition(
       int turn, int lastTurn, Predicate<List<Effect>> isCorrect) {
     List<Trial> trials = invertEachCondition(turn, lastTurn).toList();
     return lastFixingLine(trials.stream(), isCorrect);
@@ -140,10 +141,10 @@ public final class InversionSearch {
    * @param frameOf selects the stack frame whose method is compared: the innermost, or the one
    *     through which the simulator entered the student's code
    */
-  public Optional<String> lastFixingConditionInFirstMethod(
+  public Optional<Location> lastFixingConditionInFirstMethod(
       int turn,
       int lastTurn,
-      Function<Effect.Located, @Nullable String> frameOf,
+      Function<Effect.Located, @Nullable Location> frameOf,
       Predicate<List<Effect>> isCorrect) {
     List<Trial> trials = invertEachCondition(turn, lastTurn).toList();
     return lastFixingLine(
@@ -152,7 +153,7 @@ public final class InversionSearch {
         isCorrect);
   }
 
-  private static Optional<String> lastFixingLine(
+  private static Optional<Location> lastFixingLine(
       Stream<Trial> trials, Predicate<List<Effect>> isCorrect) {
     return trials
         .filter(trial -> isCorrect.test(trial.effects()))
@@ -160,8 +161,9 @@ public final class InversionSearch {
         .map(trial -> trial.location().at());
   }
 
-  private static String method(Function<Effect.Located, @Nullable String> frameOf, Trial trial) {
-    return Place.methodOf(String.valueOf(frameOf.apply(trial.location())));
+  private static String method(Function<Effect.Located, @Nullable Location> frameOf, Trial trial) {
+    Location frame = frameOf.apply(trial.location());
+    return frame == null ? "" : frame.methodOrLine();
   }
 
   /** Fires the timers that the peer set in a {@link Trial}, and returns the effects of the last. */

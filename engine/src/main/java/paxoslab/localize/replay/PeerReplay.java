@@ -17,7 +17,7 @@ import paxoslab.host.IsolatedPeer;
 import paxoslab.host.Stimulus;
 import paxoslab.sim.RecordedStimulus;
 import paxoslab.trace.TraceEvent;
-import paxoslab.wire.Place;
+import paxoslab.wire.Location;
 
 /**
  * Replays one node of a failed run (the <i>peer</i>, which may also be a server or a client) in
@@ -158,7 +158,7 @@ public final class PeerReplay {
    *
    * @param isWrongAfter tests the state after the given number of the turn's lines have run
    */
-  public @Nullable String lineThatChanges(int turn, IntPredicate isWrongAfter) {
+  public @Nullable Location lineThatChanges(int turn, IntPredicate isWrongAfter) {
     // Find an upper bound on the turn's length by doubling.
     int lines = 1;
     while (lines < ALL_LINES / 2 && lineAfter(turn, lines) != null) {
@@ -168,33 +168,33 @@ public final class PeerReplay {
   }
 
   /** The line at which the peer begins a turn; null if it runs none of its code. */
-  public @Nullable String firstLine(int turn) {
+  public @Nullable Location firstLine(int turn) {
     return lineAfter(turn, 0);
   }
 
   /** The line at which a task resumes after waiting, skipping a helper method that only waits. */
-  public @Nullable String lineAfterWait(int turn) {
-    String first = lineAfter(turn, 0);
-    String next = lineAfter(turn, 1);
-    return next == null || Place.methodOf(String.valueOf(first)).equals(Place.methodOf(next))
+  public @Nullable Location lineAfterWait(int turn) {
+    Location first = lineAfter(turn, 0);
+    Location next = lineAfter(turn, 1);
+    return next == null || (first != null && first.methodOrLine().equals(next.methodOrLine()))
         ? first
         : next;
   }
 
   /** The lines of a turn in execution order, up to {@link #MAX_LINES}. */
-  public List<String> lines(int turn) {
+  public List<Location> lines(int turn) {
     return eachLine(turn).toList();
   }
 
   /** Like {@link #lines}, but lazy, because each line costs a replay. */
-  public Stream<String> eachLine(int turn) {
+  public Stream<Location> eachLine(int turn) {
     return IntStream.range(0, MAX_LINES)
         .mapToObj(lines -> lineAfter(turn, lines))
         .takeWhile(Objects::nonNull);
   }
 
   /** The line that runs after {@code lines} others in a turn; null if the turn has no more. */
-  private @Nullable String lineAfter(int turn, int lines) {
+  private @Nullable Location lineAfter(int turn, int lines) {
     return lastTurnEffects(turnsUpTo(turn, lines)).stream()
         .filter(Effect.Stopped.class::isInstance)
         .map(effect -> ((Effect.Stopped) effect).at())

@@ -20,6 +20,7 @@ import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import paxoslab.rules.RuleEntry;
+import paxoslab.wire.Location;
 
 /**
  * Searches a student's classes before a run for code that the lab refuses: sources of time,
@@ -53,7 +54,7 @@ final class ClassScan {
     List<Refusal> refusals = new ArrayList<>();
     Set<String> given = new LinkedHashSet<>();
     for (Found each : found) {
-      String at = Lines.at(each.file, each.line);
+      Location at = Lines.at(each.file, each.line);
       // "new Thread(..).start()" is one mistake, not two.
       if (given.add(at + each.advice)) {
         refusals.add(new Refusal(at, each.what, each.advice));

@@ -13,6 +13,7 @@ import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import paxoslab.wire.FieldLine;
+import paxoslab.wire.Location;
 
 /**
  * Finds the lines of a student's code that use a field or declare a method.
@@ -63,7 +64,7 @@ public record CodePlaces(Map<String, byte[]> classes) {
    * The first line of a public method that a class declares, such as {@code Values.save,
    * Values.java:46}.
    */
-  public Optional<String> methodLocation(String owner, String name) {
+  public Optional<Location> methodLocation(String owner, String name) {
     byte[] bytes = classes.get(owner);
     if (bytes == null) {
       return Optional.empty();
@@ -75,14 +76,14 @@ public record CodePlaces(Map<String, byte[]> classes) {
             (method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_BRIDGE)) == Opcodes.ACC_PUBLIC)
         .findFirst()
         .map(method -> Lines.at(Lines.fileOf(node), Lines.first(method)))
-        .map(line -> Lines.simpleName(node.name) + "." + name + ", " + line);
+        .map(line -> new Location.InMethod(Lines.simpleName(node.name) + "." + name, line));
   }
 
   /**
    * Finds the first line that reads a field, directly or through its accessor, and then calls a JDK
    * method with one of these names.
    */
-  private Optional<String> findCallOnField(String owner, String field, Set<String> methods) {
+  private Optional<Location> findCallOnField(String owner, String field, Set<String> methods) {
     for (byte[] bytes : classes.values()) {
       ClassNode node = Lines.tree(bytes, ClassReader.SKIP_FRAMES);
       for (MethodNode method : node.methods) {
@@ -121,7 +122,7 @@ public record CodePlaces(Map<String, byte[]> classes) {
    * Finds the first assignment to a field outside its class's constructors, or else the last one
    * inside them.
    */
-  private Optional<String> findAssignment(String owner, String field) {
+  private Optional<Location> findAssignment(String owner, String field) {
     byte[] bytes = classes.get(owner);
     if (bytes == null) {
       return Optional.empty();

@@ -6,6 +6,8 @@ import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodNode;
+import paxoslab.wire.Location;
+import paxoslab.wire.Place;
 
 /** Files, lines and names of compiled code, as a student knows them. */
 final class Lines {
@@ -75,8 +77,8 @@ final class Lines {
   /**
    * The place as users see it: {@code PaxosPeer.java:88}, or the file alone if the line is unknown.
    */
-  static String at(String file, int line) {
-    return line > 0 ? file + ":" + line : file;
+  static Location at(String file, int line) {
+    return line > 0 ? new Place(file, line) : new Location.Unnumbered(file);
   }
 
   /** A type's name as a student writes it. */

@@ -141,7 +141,7 @@ final class MethodRewriter extends GeneratorAdapter {
   }
 
   private void pushLine() {
-    push(Lines.at(Lines.fileOf(owner), line));
+    push(Lines.at(Lines.fileOf(owner), line).toString());
   }
 
   private void guardWithLine(String name) {

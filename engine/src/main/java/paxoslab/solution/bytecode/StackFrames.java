@@ -7,6 +7,7 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.LineNumberNode;
 import org.objectweb.asm.tree.MethodNode;
+import paxoslab.wire.Location;
 import paxoslab.wire.Place;
 
 /**
@@ -20,8 +21,8 @@ public final class StackFrames {
    * Returns the frame for a location such as {@code Peer.java:41}; empty if none of the class files
    * has code there.
    */
-  public static Optional<StackTraceElement> at(String location, Map<String, byte[]> classes) {
-    Place place = Place.parse(location).orElse(null);
+  public static Optional<StackTraceElement> at(Location location, Map<String, byte[]> classes) {
+    Place place = Place.of(location).orElse(null);
     if (place == null) {
       return Optional.empty();
     }

@@ -30,7 +30,7 @@ class AcceptorChecksTest {
     assertThat(finding.evidence()).containsExactly(promise, run.last() - 1);
     assertThat(finding.at()).isEqualTo(run.last() - 1);
     assertThat(finding.peer()).isEqualTo(1);
-    assertThat(finding.where()).isEqualTo("PaxosPeer.java:88");
+    assertThat(finding.where()).hasToString("PaxosPeer.java:88");
     assertThat(finding.severity()).isEqualTo(Severity.HARD);
     assertThat(run.broken()).containsOnly("promise-kept");
   }

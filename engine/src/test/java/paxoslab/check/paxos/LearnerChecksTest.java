@@ -80,7 +80,7 @@ class LearnerChecksTest {
     Finding overwritten = only("stable");
     assertThat(overwritten.text())
         .endsWith("with \"b\": that changed when it handled accept 3 \"b\" from p0.");
-    assertThat(overwritten.where()).isEqualTo("PaxosPeer.java:88");
+    assertThat(overwritten.where()).hasToString("PaxosPeer.java:88");
     assertThat(overwritten.evidence()).contains(accepted);
     assertThat(overwritten.cause()).isEqualTo(Cause.DECISION_OVERWRITTEN);
   }

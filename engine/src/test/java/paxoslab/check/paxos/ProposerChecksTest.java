@@ -35,7 +35,7 @@ class ProposerChecksTest {
             "p0 sends accept 3 for instance 0, but has promises for ballot 3 from only 1 peer;"
                 + " a majority is 2 of 3.");
     assertThat(finding.evidence()).containsExactly(5, 6);
-    assertThat(finding.where()).isEqualTo("PaxosPeer.java:10");
+    assertThat(finding.where()).hasToString("PaxosPeer.java:10");
   }
 
   @Test

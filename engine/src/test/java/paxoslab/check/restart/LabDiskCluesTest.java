@@ -16,6 +16,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.DiskOp;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Locations;
 import paxoslab.wire.Value;
 
 /** Which crashes and deletions a lab's report mentions. Server s1 sends requests to s0. */
@@ -62,7 +63,8 @@ class LabDiskCluesTest {
   private int disk(DiskOp op, String name, String text, int cause) {
     Value value = text == null ? null : new Value.Text(text);
     String line = "Server.java:" + events.size();
-    return add(new TraceEvent.Disk(events.size(), 0, 0, op, name, value, cause, line));
+    return add(
+        new TraceEvent.Disk(events.size(), 0, 0, op, name, value, cause, Locations.of(line)));
   }
 
   private int writes(String name, String text) {

@@ -16,6 +16,7 @@ import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /** Hand-made runs of a store: three servers (0 to 2) and two clients (3 and 4). */
@@ -259,7 +260,7 @@ class StoreChecksTest {
           assertThat(finding.ruleId()).isEqualTo("kv-linearizable");
           assertThat(finding.at()).isEqualTo(got);
           assertThat(finding.peer()).isEqualTo(C1);
-          assertThat(finding.where()).isEqualTo("KvServer.java:70");
+          assertThat(finding.where()).hasToString("KvServer.java:70");
           assertThat(finding.evidence()).contains(0, 1, reply, got);
           assertThat(finding.text()).startsWith("c1's get(k) returned \"\", expected \"new\"");
           assertThat(finding.facts().expected()).containsExactly("\"new\"");
@@ -433,7 +434,14 @@ class StoreChecksTest {
     events.add(new TraceEvent.Deliver(id + 1, 10L * id, id, client, server, id));
     events.add(
         new TraceEvent.Reply(
-            id + 2, 10L * id, id, server, client, reply, id + 1, "KvServer.java:70"));
+            id + 2,
+            10L * id,
+            id,
+            server,
+            client,
+            reply,
+            id + 1,
+            Location.parse("KvServer.java:70")));
     events.add(new TraceEvent.DeliverReply(id + 3, 10L * id, id, server, client, id + 2));
     return id + 2;
   }

@@ -27,6 +27,8 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceEvent.Done;
 import paxoslab.trace.TraceEvent.Invoke;
 import paxoslab.trace.TraceEvent.Start;
+import paxoslab.wire.Location;
+import paxoslab.wire.Locations;
 import paxoslab.wire.Value;
 
 /** Two servers (0 and 1) and two clients (2 and 3) that get wrong answers for different reasons. */
@@ -289,8 +291,9 @@ class WrongReadExplainerTest {
         .singleElement()
         .satisfies(finding -> {
           assertThat(finding.text()).matches("(c\\d's )?get\\(k\\) returned .*").contains(text);
-          assertThat(finding.cause()).isEqualTo(ViolationCause.withId(cause));
-          assertThat(finding.where()).isEqualTo(where);
+          assertThat(finding.cause())
+              .isEqualTo(cause == null ? null : ViolationCause.withId(cause));
+          assertThat(finding.where()).isEqualTo(Locations.of(where));
         });
   }
 
@@ -345,7 +348,14 @@ class WrongReadExplainerTest {
     int reply =
         add(
             new TraceEvent.Reply(
-                id(), now, request.rpc(), server, client, msg, asked, "KvServer.java:5"));
+                id(),
+                now,
+                request.rpc(),
+                server,
+                client,
+                msg,
+                asked,
+                Location.parse("KvServer.java:5")));
     after(1);
     add(new TraceEvent.DeliverReply(id(), now, request.rpc(), server, client, reply));
     Value read = msg instanceof GetReply get ? new Value.Text(get.value()) : null;
@@ -358,7 +368,7 @@ class WrongReadExplainerTest {
   }
 
   private void start(int server, int seq, Value value) {
-    add(new Start(id(), now, server, seq, value, NONE, "KvServer.java:7"));
+    add(new Start(id(), now, server, seq, value, NONE, Location.parse("KvServer.java:7")));
   }
 
   private void chosen(int server, int seq, Value value) {
@@ -367,7 +377,7 @@ class WrongReadExplainerTest {
   }
 
   private void done(int server, int seq) {
-    add(new Done(id(), now, server, seq, NONE, "Apply.java:9"));
+    add(new Done(id(), now, server, seq, NONE, Location.parse("Apply.java:9")));
   }
 
   private void after(int millis) {

@@ -11,6 +11,7 @@ import paxoslab.api.SeqReply;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 
 /**
  * Tests the diagnoses for a min() that does not rise, such as an unsent, lost or overwritten done
@@ -26,12 +27,14 @@ class DonePropagationTest {
             new TraceEvent.Done(0, 0, 0, 0),
             new TraceEvent.Send(1, 0, 0, 1, 0, new SeqArgs(1, 0), TraceEvent.NONE, null),
             new TraceEvent.Deliver(2, 1, 0, 1, 0, 1),
-            new TraceEvent.Disk(3, 1, 0, TraceEvent.DiskOp.SYNC, null, null, 2, "Peer.java:7"),
+            new TraceEvent.Disk(
+                3, 1, 0, TraceEvent.DiskOp.SYNC, null, null, 2, Location.parse("Peer.java:7")),
             new TraceEvent.Disk(4, 3, 0, TraceEvent.DiskOp.SYNCED, null, null, 3, null),
-            new TraceEvent.Reply(5, 3, 0, 0, 1, new SeqReply(true), 2, "Peer.java:8"));
+            new TraceEvent.Reply(
+                5, 3, 0, 0, 1, new SeqReply(true), 2, Location.parse("Peer.java:8")));
 
     assertThat(new DonePropagation(waits, List.of("p0", "p1"), 9).diagnose(0, 0).where())
-        .isEqualTo("Peer.java:7");
+        .hasToString("Peer.java:7");
   }
 
   @Test

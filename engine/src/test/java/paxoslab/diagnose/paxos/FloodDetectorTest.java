@@ -13,6 +13,7 @@ import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Locations;
 import paxoslab.wire.Value;
 
 /**
@@ -101,7 +102,7 @@ class FloodDetectorTest {
             "s0 seems to run several proposers for instance 4. The requests that follow from at"
                 + " least 3 calls of start at KvServer.java:77 overlap in time");
     assertThat(why.cause()).isEqualTo(Cause.RIVAL_PROPOSERS);
-    assertThat(why.where()).isEqualTo("KvServer.java:77");
+    assertThat(why.where()).hasToString("KvServer.java:77");
   }
 
   @Test
@@ -157,7 +158,7 @@ class FloodDetectorTest {
 
   private TraceEvent start(int seq, int turn, String at) {
     Value op = new Value.Text("op");
-    return new TraceEvent.Start(events.size(), 0, 0, seq, op, turn, at);
+    return new TraceEvent.Start(events.size(), 0, 0, seq, op, turn, Locations.of(at));
   }
 
   private void send(int from, Request<?> request, int cause) {

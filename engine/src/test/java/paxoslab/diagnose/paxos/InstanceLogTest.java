@@ -19,6 +19,7 @@ import paxoslab.api.Request;
 import paxoslab.diagnose.Diagnosis;
 import paxoslab.rules.Cause;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -44,7 +45,7 @@ class InstanceLogTest {
     expect(
         Cause.GAVE_UP,
         "p0 has not proposed in instance 0 for a second or more. It last sent prepare 3 at 0 s (p0 promised, p2 rejected, no reply from p1)");
-    assertThat(diagnosis().orElseThrow().where()).isEqualTo("PaxosPeer.java:30");
+    assertThat(diagnosis().orElseThrow().where()).hasToString("PaxosPeer.java:30");
   }
 
   @Test
@@ -188,7 +189,7 @@ class InstanceLogTest {
         Cause.REFUSAL_UNCLEAR,
         "p2 rejected p0's ballot 9 with n = 9, although it had replied ok to ballot 3001");
     assertThat(diagnosis().orElseThrow().peer()).isEqualTo(2);
-    assertThat(diagnosis().orElseThrow().where()).isEqualTo("PaxosPeer.java:80");
+    assertThat(diagnosis().orElseThrow().where()).hasToString("PaxosPeer.java:80");
   }
 
   @Test
@@ -468,7 +469,9 @@ class InstanceLogTest {
 
   private int ask(int from, int to, Request<?> request) {
     int send = id();
-    add(new TraceEvent.Send(send, now, send, from, to, request, NONE, "PaxosPeer.java:30"));
+    add(
+        new TraceEvent.Send(
+            send, now, send, from, to, request, NONE, Location.parse("PaxosPeer.java:30")));
     return send;
   }
 
@@ -490,7 +493,9 @@ class InstanceLogTest {
 
   private void answer(int from, int to, int send, Record reply) {
     add(new TraceEvent.Deliver(id(), now, send, from, to, send));
-    add(new TraceEvent.Reply(id(), now, send, to, from, reply, id() - 1, "PaxosPeer.java:80"));
+    add(
+        new TraceEvent.Reply(
+            id(), now, send, to, from, reply, id() - 1, Location.parse("PaxosPeer.java:80")));
     add(new TraceEvent.DeliverReply(id(), now, send, to, from, id() - 1));
   }
 }

@@ -29,6 +29,8 @@ import paxoslab.trace.Header;
 import paxoslab.trace.Header.Node;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
+import paxoslab.wire.Place;
 import paxoslab.wire.Value;
 
 /**
@@ -165,7 +167,7 @@ class StalledOperationTest {
               server,
               new AppendArgs("k", "a", "c0", 1),
               NONE,
-              "Node.java:9");
+              Location.parse("Node.java:9"));
       requests.add(request);
       add(request);
       add(new TraceEvent.Deliver(id(), now, request.id(), caller, server, request.id()));
@@ -178,7 +180,8 @@ class StalledOperationTest {
         send -> add(new TraceEvent.Timeout(id(), now, send.id(), send.from(), send.id())));
 
     assertThat(diagnosis().map(Diagnosis::peer)).contains(lastServer);
-    assertThat(diagnosis().map(Diagnosis::where)).contains("Node.java:1" + lastServer);
+    assertThat(diagnosis().map(Diagnosis::where))
+        .contains(Location.parse("Node.java:1" + lastServer));
   }
 
   @Test
@@ -203,7 +206,7 @@ class StalledOperationTest {
 
   @Test
   void aGapIsAHoleOnlyIfEverythingBelowItIsDone() {
-    add(new TraceEvent.Done(id(), now, 0, 5, NONE, "KvServer.java:59"));
+    add(new TraceEvent.Done(id(), now, 0, 5, NONE, Location.parse("KvServer.java:59")));
     chosen(0, 6, "a");
     chosen(1, 7, "b");
     chosen(0, 8, "c");
@@ -216,11 +219,11 @@ class StalledOperationTest {
 
   @Test
   void firstUndecidedInstanceFollowsThoseThatAreDoneOrKnownAtThatServer() {
-    add(new TraceEvent.Done(id(), now, 0, 5, NONE, "KvServer.java:59"));
+    add(new TraceEvent.Done(id(), now, 0, 5, NONE, Location.parse("KvServer.java:59")));
     chosen(0, 6, "a");
     chosen(1, 7, "b");
     chosen(0, 8, "c");
-    add(new TraceEvent.Done(id(), now, 0, 6, NONE, "KvServer.java:59"));
+    add(new TraceEvent.Done(id(), now, 0, 6, NONE, Location.parse("KvServer.java:59")));
 
     TraceIndex run = new TraceIndex(new Trace(HEADER, List.of(), events, List.of()));
     UndecidedInstance hole = UndecidedInstance.awaitedBy(0, run, 5_000_000).orElseThrow();
@@ -254,7 +257,7 @@ class StalledOperationTest {
     }
     after(outcome == 'S' ? 300 : 0);
     Record result = new AppendReply(outcome == 'D' ? KvResult.DONE : KvResult.RETRY);
-    String line = outcome == 'P' ? TraceEvent.PLAYED : "KvServer.java:80";
+    Location line = outcome == 'P' ? Location.Scripted.BY_TEST : new Place("KvServer.java", 80);
     int reply = add(new TraceEvent.Reply(id(), now, send, server, C0, result, send + 1, line));
     add(new TraceEvent.DeliverReply(id(), now, send, server, C0, reply));
     after(500);
@@ -275,7 +278,15 @@ class StalledOperationTest {
         .computeIfAbsent(node, unused -> new ArrayList<>())
         .add(
             new TaskSnapshot(
-                handles, state, List.of(line), now, 1, now, now, 1_000 * millis, List.of(calls)));
+                handles,
+                state,
+                List.of(Location.parse(line)),
+                now,
+                1,
+                now,
+                now,
+                1_000 * millis,
+                List.of(calls)));
   }
 
   private int id() {

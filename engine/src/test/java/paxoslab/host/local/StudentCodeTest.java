@@ -6,6 +6,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.solution.bytecode.RecordMethods;
+import paxoslab.wire.Location;
+import paxoslab.wire.Place;
 
 /** A frame names the method that contains its line. */
 class StudentCodeTest {
@@ -22,7 +24,7 @@ class StudentCodeTest {
   void frameNamesTheEnclosingSourceMethod(String compiled, String shown) {
     StackTraceElement frame =
         new StackTraceElement("paxoslab.student.PaxosPeer$Slot", compiled, "PaxosPeer.java", 41);
-    assertThat(StudentCode.describe(frame)).isEqualTo(shown + ", PaxosPeer.java:41");
+    assertThat(StudentCode.describe(frame)).hasToString(shown + ", PaxosPeer.java:41");
   }
 
   /** A record's implicit method has the line -1 while the guard counts its call. */
@@ -35,7 +37,7 @@ class StudentCodeTest {
     };
 
     assertThat(new StudentCode("a.", "a.", null, "api").frames(stack))
-        .containsExactly("Server.add, Server.java:21");
+        .containsExactly(new Location.InMethod("Server.add", new Place("Server.java", 21)));
   }
 
   @ParameterizedTest
@@ -48,6 +50,6 @@ class StudentCodeTest {
   })
   void frameOmitsCompilerGeneratedClassNumbers(String compiled, String shown) {
     StackTraceElement frame = new StackTraceElement("a." + compiled, "apply", "Server.java", 4);
-    assertThat(StudentCode.describe(frame)).isEqualTo(shown + ".apply, Server.java:4");
+    assertThat(StudentCode.describe(frame)).hasToString(shown + ".apply, Server.java:4");
   }
 }

@@ -338,7 +338,7 @@ class TasksTest {
       rig.play();
 
       assertThat(rig.world().fault().fault().rule()).isEqualTo(HostRules.LOCK_HELD_WHILE_WAITING);
-      assertThat(rig.world().fault().fault().where()).endsWith(PeerSource.here(code));
+      assertThat(rig.world().fault().fault().where()).asString().endsWith(PeerSource.here(code));
     }
   }
 

@@ -200,7 +200,8 @@ class ClassScanTest {
           DynamicTest.dynamicTest(
               row.code(),
               () -> {
-                List<Refusal> here = refusals.stream().filter(r -> r.at().equals(at)).toList();
+                List<Refusal> here =
+                    refusals.stream().filter(r -> r.at().toString().equals(at)).toList();
                 assertThat(here).hasSize(1);
                 assertThat(here.get(0).what()).contains(row.what());
                 assertThat(here.get(0).remedy()).contains(row.remedy());
@@ -234,7 +235,7 @@ class ClassScanTest {
             """);
 
     assertThat(refusals)
-        .extracting(Refusal::at)
+        .extracting(refusal -> refusal.at().toString())
         .containsExactly("Code.java:" + (IMPORT_LINES + 2), "Code.java:" + (IMPORT_LINES + 3));
     assertThat(refusals).allMatch(refusal -> refusal.remedy().contains("Serializable"));
   }
@@ -249,7 +250,7 @@ class ClassScanTest {
                 class In { double b() { return Math.random(); } }
                 long c() { return System.nanoTime(); } }\
                 """))
-        .extracting(Refusal::at)
+        .extracting(refusal -> refusal.at().toString())
         .containsExactly("Code.java:3", "Code.java:4", "Code.java:5");
   }
 

@@ -153,7 +153,7 @@ class HarmlessConstantsTest {
   void refusalNamesTheFieldAndTheLineThatChangesIt() {
     assertThat(Peers.solution("class Code { static int next;\nvoid f() { next++; } }").refusals())
         .singleElement()
-        .satisfies(refusal -> assertThat(refusal.at()).isEqualTo("Code.java:3"))
+        .satisfies(refusal -> assertThat(refusal.at()).hasToString("Code.java:3"))
         .satisfies(refusal -> assertThat(refusal.what()).contains("Code.next"));
   }
 

@@ -146,7 +146,10 @@ class StudentHabitsTest {
       Habit habit = habits.get(i);
       String at = "Code.java:" + (i + 2);
       List<String> messages =
-          refusals.stream().filter(r -> r.at().equals(at)).map(Refusal::toString).toList();
+          refusals.stream()
+              .filter(r -> r.at().toString().equals(at))
+              .map(Refusal::toString)
+              .toList();
       String classes = rewritten(student, "paxoslab/student/C" + i);
       tests.add(DynamicTest.dynamicTest(habit.code, () -> judge(habit, at, messages, classes)));
     }

@@ -71,7 +71,8 @@ class SuspectScanTest {
           DynamicTest.dynamicTest(
               row.statement,
               () -> {
-                List<Suspect> here = suspects.stream().filter(s -> s.at().equals(at)).toList();
+                List<Suspect> here =
+                    suspects.stream().filter(s -> s.at().toString().equals(at)).toList();
                 assertThat(here).hasSize(1);
                 assertThat(here.get(0).what()).contains(row.says);
                 assertThat(here.get(0).remedy()).isNotBlank();
@@ -88,7 +89,7 @@ class SuspectScanTest {
   @Test
   void likeliestSuspectComesFirst() {
     assertThat(suspects(List.of("o.toString()", "new ConcurrentHashMap<>()", "o.hashCode()")))
-        .extracting(Suspect::at)
+        .extracting(suspect -> suspect.at().toString())
         .containsExactly("Code.java:5", "Code.java:4", "Code.java:3");
   }
 

@@ -16,6 +16,7 @@ import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.EventLines;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.source.Snippet;
+import paxoslab.wire.Location;
 import paxoslab.wire.Place;
 
 /**
@@ -143,12 +144,10 @@ final class PageText {
       return "";
     }
     Finding violation = Evidence.latestViolation(timeline, index).orElse(null);
-    String violationLine =
+    Location violationLine =
         violation != null && timeline.eventOf(violation) == index ? violation.line() : null;
     Place line =
-        Place.parse(violationLine)
-            .or(() -> new EventLines(timeline).nearestLine(index))
-            .orElse(null);
+        Place.of(violationLine).or(() -> new EventLines(timeline).nearestLine(index)).orElse(null);
     if (line == null || code.text(line).isEmpty()) {
       return "";
     }

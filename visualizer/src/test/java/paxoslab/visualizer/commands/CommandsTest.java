@@ -40,6 +40,7 @@ import paxoslab.trace.TraceWriter;
 import paxoslab.visualizer.image.ExportKind;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.sample.Samples;
+import paxoslab.wire.Location;
 import picocli.CommandLine;
 
 @Tag("slow")
@@ -152,7 +153,7 @@ class CommandsTest {
         Finding.of(Rules.PROMISE_KEPT, "p1 failed.")
             .by(RuleEntry.ofLab(Severity.HARD, "law", "A law.", "", "What does {line} do?"))
             .at(run.failure().orElseThrow().at(), 1)
-            .shownBy(List.of(), "Secret.java:77");
+            .shownBy(List.of(), Location.parse("Secret.java:77"));
     TraceWriter.write(trace, new Trace(run.header(), run.choices(), run.events(), List.of(broken)));
     Path page = directory.resolve("run.html");
 

@@ -21,6 +21,7 @@ import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
+import paxoslab.wire.Location;
 
 /** A peer's row doesn't say that it holds nothing where that is wrong, or not known. */
 class LaneHeadersTest {
@@ -58,7 +59,7 @@ class LaneHeadersTest {
             peer,
             text,
             List.of(end),
-            "Peer.java:1");
+            Location.parse("Peer.java:1"));
     return new Trace(run.header(), run.choices(), run.events(), List.of(kept));
   }
 

@@ -30,6 +30,7 @@ import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.steps.Steps;
+import paxoslab.wire.Location;
 
 /** A run of {@code --fault} ends on the bug's diff, of which exports quote only the added lines. */
 class SeededBugExportTest {
@@ -60,7 +61,7 @@ class SeededBugExportTest {
     Finding found = sample.findings().get(0);
     Finding located =
         found
-            .shownBy(found.evidence(), FILE + ":" + (lines.indexOf(reply) + 1))
+            .shownBy(found.evidence(), Location.parse(FILE + ":" + (lines.indexOf(reply) + 1)))
             .withSource(reply.strip());
     Header header =
         new Header(

@@ -25,6 +25,7 @@ import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
+import paxoslab.wire.Location;
 import paxoslab.wire.Place;
 
 @Tag("slow")
@@ -87,14 +88,21 @@ class ViolationPageTest {
         trace.choices(),
         trace.events().stream().map(ViolationPageTest::atLineEight).toList(),
         trace.findings().stream()
-            .map(finding -> finding.shownBy(finding.evidence(), "PaxosPeer.java:8"))
+            .map(finding -> finding.shownBy(finding.evidence(), Location.parse("PaxosPeer.java:8")))
             .toList());
   }
 
   private static TraceEvent atLineEight(TraceEvent event) {
     return event instanceof TraceEvent.Reply r
         ? new TraceEvent.Reply(
-            r.id(), r.t(), r.rpc(), r.from(), r.to(), r.msg(), r.cause(), "PaxosPeer.java:8")
+            r.id(),
+            r.t(),
+            r.rpc(),
+            r.from(),
+            r.to(),
+            r.msg(),
+            r.cause(),
+            Location.parse("PaxosPeer.java:8"))
         : event;
   }
 

@@ -10,6 +10,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /** Two-phase commit, for a lab that declares nothing: s0 asks s1 and s2, and c0 asks s0. */
@@ -37,7 +38,7 @@ public final class CommitRuns {
     Finding finding =
         Finding.of(law, "s0 committed, and had a yes from s1 only.")
             .at(decides, 0)
-            .shownBy(proof, "PaxosPeer.java:88")
+            .shownBy(proof, Location.parse("PaxosPeer.java:88"))
             .marking(proof)
             .by(law);
     return of(b, List.of(finding));

@@ -26,6 +26,7 @@ import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Why;
 import paxoslab.trace.TraceSink;
 import paxoslab.visualizer.playback.Replies;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
@@ -159,7 +160,10 @@ public final class LongRun {
           }
         };
     for (int to = 0; to < PEERS; to++) {
-      call(new Send(id, now, rpc++, from, to, request, cause, SENT_AT), handler, caller);
+      call(
+          new Send(id, now, rpc++, from, to, request, cause, Location.parse(SENT_AT)),
+          handler,
+          caller);
     }
   }
 
@@ -174,7 +178,9 @@ public final class LongRun {
           int arrival = tell(new TraceEvent.Deliver(id, now, call, from, to, send));
           Record answer = handler.answer(to, arrival);
           int reply =
-              tell(new TraceEvent.Reply(id, now, call, to, from, answer, arrival, ANSWERED_AT));
+              tell(
+                  new TraceEvent.Reply(
+                      id, now, call, to, from, answer, arrival, Location.parse(ANSWERED_AT)));
           Runnable returns =
               () -> {
                 if (over[0]) {

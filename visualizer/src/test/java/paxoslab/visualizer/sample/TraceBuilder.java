@@ -14,6 +14,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /** Writes a trace by hand, event after event; each method returns the new event's id. */
@@ -99,7 +100,9 @@ public final class TraceBuilder {
   }
 
   public int send(int from, int to, Request<?> msg, int cause) {
-    return add(new TraceEvent.Send(next(), t, ++rpcs, from, to, msg, cause, "PaxosPeer.java:88"));
+    return add(
+        new TraceEvent.Send(
+            next(), t, ++rpcs, from, to, msg, cause, Location.parse("PaxosPeer.java:88")));
   }
 
   public int deliver(int send) {
@@ -111,7 +114,14 @@ public final class TraceBuilder {
     TraceEvent.Deliver d = (TraceEvent.Deliver) events.get(deliver);
     return add(
         new TraceEvent.Reply(
-            next(), t, d.rpc(), d.to(), d.from(), msg, deliver, "PaxosPeer.java:120"));
+            next(),
+            t,
+            d.rpc(),
+            d.to(),
+            d.from(),
+            msg,
+            deliver,
+            Location.parse("PaxosPeer.java:120")));
   }
 
   public int deliverReply(int reply) {
@@ -176,7 +186,9 @@ public final class TraceBuilder {
   }
 
   public int log(int peer, String text, int cause) {
-    return add(new TraceEvent.Log(next(), t, peer, text, null, null, cause, "PaxosPeer.java:70"));
+    return add(
+        new TraceEvent.Log(
+            next(), t, peer, text, null, null, cause, Location.parse("PaxosPeer.java:70")));
   }
 
   public void finding(
@@ -189,7 +201,7 @@ public final class TraceBuilder {
                 peer,
                 text,
                 evidence,
-                "PaxosPeer.accept, PaxosPeer.java:88")
+                Location.parse("PaxosPeer.accept, PaxosPeer.java:88"))
             .saying(text, List.of(steps)));
   }
 

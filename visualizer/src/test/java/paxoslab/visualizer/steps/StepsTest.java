@@ -105,7 +105,7 @@ class StepsTest {
   void aFailureShowsEvidenceThenTheViolationThenCodeIfItIsAStudents() throws IOException {
     Timeline run = recorded("visualizer/src/test/resources/last-promise-wins.jsonl");
     Finding violation = run.trace().failure().orElseThrow();
-    Place line = Place.parse(violation.line()).orElseThrow();
+    Place line = Place.of(violation.line()).orElseThrow();
     Map<String, List<String>> files =
         Map.of(line.file(), Collections.nCopies(line.line(), violation.origin().source()));
 

@@ -24,6 +24,7 @@ import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.visualizer.steps.Steps;
+import paxoslab.wire.Locations;
 
 /** What a class can read on the screen, in presentation mode and outside it. */
 @Tag("slow")
@@ -117,7 +118,7 @@ class PresentingTest {
   void aCardKeepsALongFileNameOnOneLine(int width, int height, String line) throws Exception {
     Trace sample = TraceFile.open(Path.of("src/test/resources/stalled-proposal.jsonl.gz")).trace();
     Finding found = sample.findings().get(0);
-    Finding located = found.shownBy(found.evidence(), line);
+    Finding located = found.shownBy(found.evidence(), Locations.of(line));
     Toolkit.inWindow(
         folder,
         pane -> {

@@ -14,7 +14,7 @@ public final class FindingCaptions {
 
   /** The report's question about a violation; empty for an unknown rule. */
   public static String question(Finding finding, Timeline timeline) {
-    return Place.parse(finding.line())
+    return Place.of(finding.line())
         .map(line ->
             GuidingQuestion.compose(
                 finding, timeline.run(), "line " + line.line() + " of " + line.file()))

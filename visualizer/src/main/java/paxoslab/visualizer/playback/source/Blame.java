@@ -34,7 +34,7 @@ public record Blame(
     int lastLineNumber) {
   /** The place that a violation points to; empty if it names no line. */
   public static Optional<Blame> of(Finding finding, Timeline run, RunSources code) {
-    return Place.parse(finding.line()).map(line -> forLine(line, finding, run, code));
+    return Place.of(finding.line()).map(line -> forLine(line, finding, run, code));
   }
 
   /** The label that precedes the location. */

@@ -281,7 +281,7 @@ public final class DebuggerPane extends SplitPane {
   private @Nullable Place sourceLineInTrace() {
     return run.code().changed()
         ? null
-        : Place.parse(run.timeline().event(run.index()).at()).orElse(null);
+        : Place.of(run.timeline().event(run.index()).at()).orElse(null);
   }
 
   private void updateHeaders(TraceEvent event, @Nullable NodeStep step) {

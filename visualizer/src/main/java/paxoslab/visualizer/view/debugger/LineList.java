@@ -165,7 +165,7 @@ final class LineList extends RowList {
     for (TraceEvent.Log log : content.printed) {
       // Output normally appears below its source line. If that line isn't shown, put it first.
       boolean isLineShown =
-          Place.parse(log.at())
+          Place.of(log.at())
               .filter(place -> excerpts.stream().anyMatch(excerpt -> excerpt.contains(place)))
               .isPresent();
       if (!isLineShown) {
@@ -240,7 +240,7 @@ final class LineList extends RowList {
               : Coverage.NOT_RUN;
       rows.add(sourceRow(place, text, coverage, executions));
       content.printed.stream()
-          .filter(log -> Place.parse(log.at()).equals(Optional.of(place)))
+          .filter(log -> Place.of(log.at()).equals(Optional.of(place)))
           .forEach(log -> rows.add(outputRow(log)));
       if (place.equals(expandedLine) && content.recording != null) {
         rows.addAll(executionRows(place, content.recording));

@@ -39,7 +39,7 @@ final class OutputList extends RowList {
   }
 
   private Row row(Timeline run, TraceEvent.Log log) {
-    Optional<Place> place = Place.parse(log.at());
+    Optional<Place> place = Place.of(log.at());
     Span location = new Span(place.map(Place::toString).orElse(""), "quiet");
     String head = VirtualTime.formatPrecise(log.t()) + "  " + run.laneName(log.peer());
     return Row.of("printed wraps", 0, head, new Span(log.text(), "code"), location)

@@ -12,6 +12,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.view.widgets.MoveDirection;
+import paxoslab.wire.Location;
 import paxoslab.wire.Place;
 
 /**
@@ -95,8 +96,8 @@ record RelatedSteps(Timeline run, DebugSession session) {
     return run.run()
         .event(triggerEvent)
         .flatMap(event -> run.run().event(event.send()))
-        .filter(sent -> !TraceEvent.PLAYED.equals(sent.at()))
-        .map(sent -> new Position(sent.peer(), sent.id(), Place.parse(sent.at()).orElse(null)));
+        .filter(sent -> sent.at() != Location.Scripted.BY_TEST)
+        .map(sent -> new Position(sent.peer(), sent.id(), Place.of(sent.at()).orElse(null)));
   }
 
   /** The same node's next or previous step that ran a line. */

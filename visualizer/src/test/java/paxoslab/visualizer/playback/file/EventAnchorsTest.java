@@ -12,6 +12,7 @@ import paxoslab.trace.StoredIds;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.sample.Samples;
+import paxoslab.wire.Locations;
 
 class EventAnchorsTest {
   @Test
@@ -37,10 +38,18 @@ class EventAnchorsTest {
     Collections.addAll(
         events,
         new TraceEvent.Timer(first, first, 0, TraceEvent.NONE),
-        new TraceEvent.Send(first + 1, first, rpc, 0, 1, new PrepareArgs(0, 3), first, line),
+        new TraceEvent.Send(
+            first + 1, first, rpc, 0, 1, new PrepareArgs(0, 3), first, Locations.of(line)),
         new TraceEvent.Deliver(first + 2, first, rpc, 0, 1, first + 1),
         new TraceEvent.Reply(
-            first + 3, first, rpc, 1, 0, new PrepareReply(true, 3, -1, null), first + 2, line),
+            first + 3,
+            first,
+            rpc,
+            1,
+            0,
+            new PrepareReply(true, 3, -1, null),
+            first + 2,
+            Locations.of(line)),
         new TraceEvent.DeliverReply(first + 4, first, rpc, 1, 0, first + 3));
     return new EventAnchors(
         new Trace(Samples.healthy().header(), List.of(), events, List.of()), new StoredIds());

@@ -30,6 +30,7 @@ import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.StateTable;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.sample.TraceBuilder;
+import paxoslab.wire.Locations;
 import paxoslab.wire.Place;
 import paxoslab.wire.Value;
 
@@ -49,7 +50,7 @@ class EvidenceTest {
     }
     b.finding("promise-honest", ANSWER, 1, text, List.of(evidence));
     Trace run = b.build();
-    Finding finding = run.findings().get(0).shownBy(List.of(evidence), where);
+    Finding finding = run.findings().get(0).shownBy(List.of(evidence), Locations.of(where));
     return new Timeline(
         Samples.adapted(new Trace(run.header(), List.of(), run.events(), List.of(finding))));
   }

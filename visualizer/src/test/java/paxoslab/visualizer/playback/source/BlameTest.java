@@ -12,6 +12,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.TraceBuilder;
+import paxoslab.wire.Location;
 
 class BlameTest {
   private static final String WRONG = "return yes >= size / 2;";
@@ -24,7 +25,7 @@ class BlameTest {
           0,
           "Too few.",
           List.of(),
-          "Group.java:2");
+          Location.parse("Group.java:2"));
 
   private static RunSources code(String line, boolean changed) {
     return new RunSources(

@@ -26,6 +26,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
+import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 class ServerTableTest {
@@ -49,7 +50,9 @@ class ServerTableTest {
             part("leaderCommit", 0));
     LabRequest request = new LabRequest(new Value.Struct("EntriesArgs", parts));
     int id = events.size();
-    events.add(new TraceEvent.Send(id, id, id, 1, 0, request, TraceEvent.NONE, "A.java:1"));
+    events.add(
+        new TraceEvent.Send(
+            id, id, id, 1, 0, request, TraceEvent.NONE, Location.parse("A.java:1")));
     return id;
   }
 
@@ -58,7 +61,8 @@ class ServerTableTest {
     events.add(new TraceEvent.Deliver(id, id, send, 1, 0, send));
     LabReply reply =
         new LabReply(new Value.Struct("EntriesReply", List.of(part("term", 1), part("ok", ok))));
-    events.add(new TraceEvent.Reply(id + 1, id + 1, send, 0, 1, reply, id, "A.java:2"));
+    events.add(
+        new TraceEvent.Reply(id + 1, id + 1, send, 0, 1, reply, id, Location.parse("A.java:2")));
     return id;
   }
 
