@@ -60,7 +60,7 @@ final class BackupLaws {
         .asks("What does {p} compare when a state transfer arrives, before it acknowledges it?")
         .receivesAnswer(
             PingArgs.class,
-            (now, ping, reply) ->
+            (now, _, reply) ->
                 now.step("{p} is told of view %d", reply.view().number())
                     .label("told of view %d", reply.view().number())
                     .learns(now.node(), reply.view().number()))
@@ -97,9 +97,8 @@ final class BackupLaws {
             check.check(now, view, previous.get());
           }
         };
-    return law.answers(
-            PingArgs.class, (now, ping, reply) -> onAnnouncement.accept(now, reply.view()))
-        .answers(ViewArgs.class, (now, query, reply) -> onAnnouncement.accept(now, reply.view()));
+    return law.answers(PingArgs.class, (now, _, reply) -> onAnnouncement.accept(now, reply.view()))
+        .answers(ViewArgs.class, (now, _, reply) -> onAnnouncement.accept(now, reply.view()));
   }
 
   private static Law nextPrimary() {
@@ -110,7 +109,7 @@ final class BackupLaws {
                 "Only the backup may become the next primary, because no other server has the accounts.")
             .from("handout, \"Views\"")
             .asks("Which server has the latest state when {p} begins this view?")
-            .receives(PingArgs.class, (now, ping) -> lastPingByServer.put(now.other(), now));
+            .receives(PingArgs.class, (now, _) -> lastPingByServer.put(now.other(), now));
     return onNewView(
         law,
         (now, view, previous) -> {
@@ -174,7 +173,7 @@ final class BackupLaws {
                 "How does {p} know that the primary is ready for the current view, before it starts the next one?")
             .receives(
                 PingArgs.class,
-                (now, ping) -> readyReports.add(List.of(ping.server(), ping.ready())));
+                (_, ping) -> readyReports.add(List.of(ping.server(), ping.ready())));
     return onNewView(
         law,
         (now, view, previous) -> {

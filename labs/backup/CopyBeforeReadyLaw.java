@@ -67,7 +67,7 @@ final class CopyBeforeReadyLaw {
   private void recordDepositReply(Moment now, DepositArgs deposit, DepositReply reply) {
     if (reply.ok() && deposit.amount() != 0) {
       confirmedDeposits
-          .computeIfAbsent(now.node(), server -> new LinkedHashMap<>())
+          .computeIfAbsent(now.node(), _ -> new LinkedHashMap<>())
           .put(deposit, firstArrivals.get(OperationAtServer.of(now.node(), deposit)));
     }
   }

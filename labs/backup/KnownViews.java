@@ -54,8 +54,8 @@ final class KnownViews {
    */
   static KnownViews trackedBy(Law law) {
     KnownViews views = new KnownViews();
-    law.receivesAnswer(PingArgs.class, (now, ping, reply) -> views.add(now, reply.view()))
-        .receivesAnswer(ViewArgs.class, (now, query, reply) -> views.add(now, reply.view()));
+    law.receivesAnswer(PingArgs.class, (now, _, reply) -> views.add(now, reply.view()))
+        .receivesAnswer(ViewArgs.class, (now, _, reply) -> views.add(now, reply.view()));
     return views;
   }
 
@@ -63,7 +63,7 @@ final class KnownViews {
   boolean add(Moment now, View view) {
     boolean isNew = latest(now.node(), known -> known.view().number() >= view.number()).isEmpty();
     if (isNew) {
-      viewsByNode.computeIfAbsent(now.node(), node -> new ArrayList<>()).add(new Known(view, now));
+      viewsByNode.computeIfAbsent(now.node(), _ -> new ArrayList<>()).add(new Known(view, now));
     }
     if (latest(now.node(), known -> known.view().number() > view.number()).isPresent()) {
       staleViews.put(now.node(), new Known(view, now));
@@ -80,13 +80,13 @@ final class KnownViews {
 
   /** The view with the highest number that a node knows. */
   Optional<Known> latest(String node) {
-    return latest(node, known -> true);
+    return latest(node, _ -> true);
   }
 
   /** The latest of a node's views that matches a predicate. */
   Optional<Known> latest(String node, Predicate<Known> filter) {
     return viewsByNode.getOrDefault(node, List.of()).stream()
         .filter(filter)
-        .reduce((old, next) -> next);
+        .reduce((_, next) -> next);
   }
 }

@@ -24,7 +24,7 @@ final class SentTransferLaws {
         .from("handout, \"Suggested order\"")
         .asks("How can the backup of {p} tell which of two states is newer?")
         .sends(CopyArgs.class, check::recordTransfer)
-        .answers(DepositArgs.class, (now, deposit, reply) -> check.explainResult(now, reply));
+        .answers(DepositArgs.class, (now, _, reply) -> check.explainResult(now, reply));
   }
 
   static Law oneAnswer() {
@@ -35,7 +35,7 @@ final class SentTransferLaws {
         .aboutDuplicates()
         .asks("What does {p} remember of a deposit while it waits for its backup, and afterwards?")
         .sends(CopyArgs.class, check::recordTransfer)
-        .receives(CopyArgs.class, (now, transfer) -> check.forgetResultsOf(now.node()))
+        .receives(CopyArgs.class, (now, _) -> check.forgetResultsOf(now.node()))
         .answers(DepositArgs.class, check::explainResult);
   }
 

@@ -180,7 +180,7 @@ final class StateTransferLaws {
     void recordAcknowledgement(Moment now, CopyArgs args, CopyReply reply) {
       if (reply.ok()) {
         acknowledged
-            .computeIfAbsent(now.node(), server -> new ArrayList<>())
+            .computeIfAbsent(now.node(), _ -> new ArrayList<>())
             .add(new StateTransfer(args, now));
       }
     }
@@ -191,7 +191,7 @@ final class StateTransferLaws {
       }
       Moment firstReply =
           firstOkReplies.computeIfAbsent(
-              new OperationId(deposit.clientId(), deposit.opId()), id -> now);
+              new OperationId(deposit.clientId(), deposit.opId()), _ -> now);
       int maxBalance = totalDeposited(deposit.account());
       List<StateTransfer> transfers = acknowledged.getOrDefault(now.node(), List.of());
       if (reply.balance() <= maxBalance

@@ -47,10 +47,10 @@ final class SteadyPingLaw {
                 "What determines the time between two pings of {p}, even if the first gets no reply?")
             .sends(
                 PingArgs.class,
-                (now, ping) ->
+                (now, _) ->
                     check
                         .pingsByServer
-                        .computeIfAbsent(now.node(), server -> new ArrayList<>())
+                        .computeIfAbsent(now.node(), _ -> new ArrayList<>())
                         .add(now));
     return BackupLaws.onNewView(
             law, (now, view, previous) -> check.recordView(now, view, previous.view()))
@@ -70,10 +70,12 @@ final class SteadyPingLaw {
     Moment announcement = removal.announcement();
     List<Moment> backupPings = recentPings(announcement, removal.backup());
     boolean aliveButRarelyPinging =
-        !backupPings.isEmpty() && backupPings.size() < MIN_PINGS && !backupPings.get(0).isDown();
+        !backupPings.isEmpty()
+            && backupPings.size() < MIN_PINGS
+            && !backupPings.getFirst().isDown();
     if (aliveButRarelyPinging && announcement.time().compareTo(PING_TIMEOUT) >= 0) {
       backupPings
-          .get(backupPings.size() - 1)
+          .getLast()
           .breaks(
               headline(
                       "%s sent only %d of its 8 pings in 2 s", removal.backup(), backupPings.size())

@@ -81,7 +81,7 @@ final class StuckViewDiagnosis {
             "What must happen before {p} puts the view's number into its pings, and which server must do that?")
         .answers(
             PingArgs.class, (now, ping, reply) -> check.recordPingReply(now, ping, reply.view()))
-        .stalls(end -> check.explainStall());
+        .stalls(_ -> check.explainStall());
   }
 
   private void recordPingReply(Moment now, PingArgs ping, View announced) {

@@ -29,8 +29,8 @@ final class ViewNumberLaw {
         .notAboutSafety()
         .from("handout, \"Views\"")
         .asks("Which number does {p} give a view when it changes the primary or the backup?")
-        .answers(PingArgs.class, (now, ping, reply) -> check.recordView(now, reply.view()))
-        .stalls(end -> check.explainStall());
+        .answers(PingArgs.class, (now, _, reply) -> check.recordView(now, reply.view()))
+        .stalls(_ -> check.explainStall());
   }
 
   private void recordView(Moment now, View view) {

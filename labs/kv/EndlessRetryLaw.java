@@ -63,7 +63,7 @@ final class EndlessRetryLaw {
           .breaks(
               "{p} retried %s right after an ok reply, at least %d times."
                   .formatted(now.operation(), replies.size()),
-              replies.get(0).step("{p} gets an ok reply from {other}"));
+              replies.getFirst().step("{p} gets an ok reply from {other}"));
     }
   }
 
@@ -87,7 +87,7 @@ final class EndlessRetryLaw {
           .breaks(
               "%s's %s was rejected at least %d times after a wait for the replicated log."
                   .formatted(now.other(), now.operation(), replies.size()),
-              replies.get(0).step("{p} rejects {other}'s %s", now.operation()));
+              replies.getFirst().step("{p} rejects {other}'s %s", now.operation()));
     }
   }
 
@@ -106,12 +106,12 @@ final class EndlessRetryLaw {
   }
 
   private static boolean hasReturned(Rounds rounds, Moment now) {
-    Moment firstMessage = rounds.replies().isEmpty() ? now : rounds.replies().get(0);
+    Moment firstMessage = rounds.replies().isEmpty() ? now : rounds.replies().getFirst();
     return !firstMessage.isPending();
   }
 
   private static void addIfNewRound(List<Moment> replies, Moment reply) {
-    if (replies.isEmpty() || reply.sent().follows(replies.get(replies.size() - 1))) {
+    if (replies.isEmpty() || reply.sent().follows(replies.getLast())) {
       replies.add(reply);
     }
   }

@@ -50,7 +50,7 @@ final class KvLaws {
             "Where does {p} get the result for an append that arrives again, before and after save and restore?")
         .receives(
             Operation.class,
-            (now, request) -> highestOpIds.merge(request.clientId(), request.opId(), Math::max))
+            (_, request) -> highestOpIds.merge(request.clientId(), request.opId(), Math::max))
         .answers(
             Operation.class,
             (now, request, reply) -> {
@@ -98,7 +98,7 @@ final class KvLaws {
             Operation.class,
             (now, request) -> {
               if (request.kind() != Kind.GET && !request.value().isEmpty()) {
-                writeArrivals.computeIfAbsent(request, key -> new ArrayList<>()).add(now);
+                writeArrivals.computeIfAbsent(request, _ -> new ArrayList<>()).add(now);
               }
             })
         .answers(
@@ -137,8 +137,8 @@ final class KvLaws {
 
   private static void reportRepeatedAppend(
       Moment now, String result, Operation append, List<Moment> arrivals) {
-    Moment first = arrivals.get(0);
-    Moment last = arrivals.get(arrivals.size() - 1);
+    Moment first = arrivals.getFirst();
+    Moment last = arrivals.getLast();
     now.cause("{p} returns a value that has \"%s\" more than once", append.value())
         .at(".opId()")
         .explains(
@@ -163,7 +163,7 @@ final class KvLaws {
         .asks("How can {p} know that its local state isn't stale?")
         .receives(
             Operation.class,
-            (now, request) -> arrivals.computeIfAbsent(request, key -> new ArrayList<>()).add(now))
+            (now, request) -> arrivals.computeIfAbsent(request, _ -> new ArrayList<>()).add(now))
         .answers(
             Operation.class,
             (now, request, reply) -> {
@@ -172,7 +172,7 @@ final class KvLaws {
               if (!reply.ok() || requestArrivals.size() > 1) {
                 return;
               }
-              boolean waited = requestArrivals.get(0).time().compareTo(now.time()) < 0;
+              boolean waited = requestArrivals.getFirst().time().compareTo(now.time()) < 0;
               if (!waited) {
                 reportLocalReply(now, request, reply);
               }

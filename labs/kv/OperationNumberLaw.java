@@ -43,7 +43,7 @@ final class OperationNumberLaw {
         .sends(Operation.class, check::checkRequest)
         .receivesAnswer(
             Operation.class,
-            (now, request, reply) -> {
+            (_, request, reply) -> {
               if (reply.ok()) {
                 check.completed.add(request);
               }

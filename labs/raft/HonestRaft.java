@@ -322,7 +322,7 @@ public final class HonestRaft implements HonestServer {
             (old, next) -> next.opId() < old.opId() && entry.word().isEmpty() ? old : next);
       }
     }
-    int lastTerm = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).term();
+    int lastTerm = entries.isEmpty() ? 0 : entries.getLast().term();
     return new Snapshot(entries.size(), lastTerm, text, List.copyOf(duplicateTable.values()));
   }
 

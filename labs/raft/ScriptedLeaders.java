@@ -205,6 +205,6 @@ public final class ScriptedLeaders {
     List<Record> replies = new ArrayList<>();
     raft.say(from, STUDENT, request, replies::add);
     Steps.runUntil(raft, 500, () -> !replies.isEmpty());
-    return replies.isEmpty() ? null : replies.get(0);
+    return replies.isEmpty() ? null : replies.getFirst();
   }
 }

@@ -124,7 +124,7 @@ final class HandOverLaws {
         .receives(AppendArgs.class, this::recordArrival)
         .receives(PutArgs.class, this::recordPut)
         .receives(
-            SwapArgs.class, (now, swap) -> swappedKeys.addAll(List.of(swap.key(), swap.other())))
+            SwapArgs.class, (_, swap) -> swappedKeys.addAll(List.of(swap.key(), swap.other())))
         .answers(
             PutArgs.class, (now, put, reply) -> recordWrite(now, put, "put", put.value(), reply))
         .answers(
@@ -146,8 +146,7 @@ final class HandOverLaws {
 
   /** Makes an invariant check each pushed or pulled shard for one kind of omission. */
   private Law addHandOverChecks(Law law, Omission sought) {
-    return law.receivesAnswer(
-            QueryArgs.class, (now, query, reply) -> recordConfig(now, reply.config()))
+    return law.receivesAnswer(QueryArgs.class, (now, _, reply) -> recordConfig(now, reply.config()))
         .sends(
             GiveArgs.class,
             (now, give) -> {
@@ -182,7 +181,7 @@ final class HandOverLaws {
   }
 
   private void recordPut(Moment now, PutArgs put) {
-    putClientsByKey.computeIfAbsent(put.key(), key -> new HashSet<>()).add(put.clientId());
+    putClientsByKey.computeIfAbsent(put.key(), _ -> new HashSet<>()).add(put.clientId());
   }
 
   private void recordWrite(

@@ -125,7 +125,7 @@ class MasterLessons {
     List<Integer> sizes = shardCounts(after.owners(), after.groups());
     store.expect(
         sizes.stream().mapToInt(Integer::intValue).sum() == Config.SHARDS
-            && sizes.get(0) - sizes.get(sizes.size() - 1) <= 1,
+            && sizes.getFirst() - sizes.getLast() <= 1,
         "the master's latest reply isn't balanced: it has the groups %s and the shards' owners %s. Each shard must belong to one of these groups, and their shard counts may differ by at most one"
             .formatted(after.groups(), after.owners()));
     int moved = countMoved(before, after);

@@ -24,7 +24,7 @@ final class SameConfigurationLaw {
         .from("handout, \"Suggested order\", step 2")
         .asks(
             "How can two configurations get the same number, at one server of the master or at two?")
-        .answers(QueryArgs.class, (now, query, reply) -> checkConfig(now, reply.config()))
+        .answers(QueryArgs.class, (now, _, reply) -> checkConfig(now, reply.config()))
         .answers(JoinArgs.class, SameConfigurationLaw::checkChangeReply)
         .answers(LeaveArgs.class, SameConfigurationLaw::checkChangeReply)
         .answers(MoveArgs.class, SameConfigurationLaw::checkChangeReply);

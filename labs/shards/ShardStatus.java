@@ -69,10 +69,9 @@ final class ShardStatus {
   static Law addTo(Law law) {
     ShardStatus status = new ShardStatus();
     return law.answers(
-            QueryArgs.class, (now, query, reply) -> status.recordReportedConfig(reply.config()))
+            QueryArgs.class, (_, _, reply) -> status.recordReportedConfig(reply.config()))
         .receivesAnswer(
-            QueryArgs.class,
-            (now, query, reply) -> status.recordReceivedConfig(now, reply.config()))
+            QueryArgs.class, (now, _, reply) -> status.recordReceivedConfig(now, reply.config()))
         .sends(
             GiveArgs.class,
             (now, give) ->

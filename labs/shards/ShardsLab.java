@@ -87,7 +87,7 @@ public final class ShardsLab implements Lab {
 
   @Override
   public String object(String operation, List<Object> arguments) {
-    return arguments.get(0) instanceof String key ? key : "configuration";
+    return arguments.getFirst() instanceof String key ? key : "configuration";
   }
 
   @Override
@@ -103,7 +103,7 @@ public final class ShardsLab implements Lab {
         new Parts(
             "shard",
             Config.SHARDS,
-            "g" + Config.FIRST.owners().get(0),
+            "g" + Config.FIRST.owners().getFirst(),
             Config::shardOf,
             Map.of(
                 GiveArgs.class, "{shards.number} to g{to}",

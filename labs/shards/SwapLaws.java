@@ -62,7 +62,7 @@ final class SwapLaws {
             "swap-goes-along", "A shard is handed over with a record of the swaps on its keys.")
         .from(SOURCE)
         .asks("How does the next owner learn which swaps are still in progress?")
-        .receives(SwapArgs.class, (now, swap) -> swaps.putIfAbsent(ShardOperationId.of(swap), swap))
+        .receives(SwapArgs.class, (_, swap) -> swaps.putIfAbsent(ShardOperationId.of(swap), swap))
         .answers(PartArgs.class, this::recordCommit)
         .sends(
             GiveArgs.class,

@@ -114,8 +114,8 @@ final class TakeOverLaws {
     }
     for (Shard shard : give.shards()) {
       List<Receipt> receipts =
-          receiptsByShard.computeIfAbsent(shard.number(), number -> new ArrayList<>());
-      if (!receipts.isEmpty() && receipts.get(0).give().config() < give.config()) {
+          receiptsByShard.computeIfAbsent(shard.number(), _ -> new ArrayList<>());
+      if (!receipts.isEmpty() && receipts.getFirst().give().config() < give.config()) {
         receipts.clear();
       }
       receipts.add(new Receipt(give, shard, now));
@@ -129,13 +129,13 @@ final class TakeOverLaws {
   private void explainRejection(Moment now, Operation operation, StoreReply reply) {
     List<Receipt> receipts =
         receiptsByShard.getOrDefault(Config.shardOf(operation.key()), List.of());
-    if (reply.ok() || receipts.isEmpty() || !receipts.get(0).isByGroupOf(now)) {
+    if (reply.ok() || receipts.isEmpty() || !receipts.getFirst().isByGroupOf(now)) {
       return;
     }
     boolean isInLog =
         receipts.stream()
             .anyMatch(receipt -> receipt.isInLogOf(now) || receipt.isInLogOf(receipt.moment()));
-    Receipt first = receipts.get(0);
+    Receipt first = receipts.getFirst();
     String acknowledger = first.moment().node();
     if (!isInLog && !acknowledger.equals(now.node())) {
       ViolationMessage message =
@@ -164,10 +164,10 @@ final class TakeOverLaws {
         .asks(
             "When does {p}'s group install a shard's values, and where do its replies and hand-overs get them from?")
         .receives(
-            SwapArgs.class, (now, swap) -> uncertainKeys.addAll(List.of(swap.key(), swap.other())))
+            SwapArgs.class, (_, swap) -> uncertainKeys.addAll(List.of(swap.key(), swap.other())))
         .receives(
             PutArgs.class,
-            (now, put) -> {
+            (_, put) -> {
               if (put.value().isEmpty()) {
                 uncertainKeys.add(put.key());
               }
@@ -198,7 +198,7 @@ final class TakeOverLaws {
     if (receipts.isEmpty()) {
       return;
     }
-    Receipt receipt = receipts.get(0);
+    Receipt receipt = receipts.getFirst();
     // A lagging server may repeat a hand-over from before the receipt.
     if (!isInGroup(receipt.give().to(), now) || config < receipt.give().config()) {
       return;
@@ -250,7 +250,7 @@ final class TakeOverLaws {
     if (receipts.isEmpty()) {
       return;
     }
-    Receipt receipt = receipts.get(0);
+    Receipt receipt = receipts.getFirst();
     Moment lastWrite = lastWriteReplies.get(get.key());
     boolean unwrittenSinceReceipt = lastWrite == null || receipt.moment().follows(lastWrite);
     if (unwrittenSinceReceipt && !receipt.value(get.key()).equals(reply.value())) {
@@ -314,8 +314,10 @@ final class TakeOverLaws {
   private void explainReinstalledShard(Moment now, GetArgs get, StoreReply reply) {
     List<Receipt> receipts = receiptsBehindRead(now, get, reply);
     Moment lastWrite = lastWriteReplies.get(get.key());
-    if (receipts.size() > 1 && lastWrite != null && lastWrite.follows(receipts.get(0).moment())) {
-      Receipt last = receipts.get(receipts.size() - 1);
+    if (receipts.size() > 1
+        && lastWrite != null
+        && lastWrite.follows(receipts.getFirst().moment())) {
+      Receipt last = receipts.getLast();
       if (last.moment().follows(lastWrite) && last.value(get.key()).equals(reply.value())) {
         last.moment()
             .explains(

@@ -34,7 +34,7 @@ public final class IdleCompactionCheck {
   /** Call this when all servers are up and connected, and all operations are complete. */
   public static void run(Service<Writer> raft) {
     IdleCompactionCheck check = new IdleCompactionCheck(raft);
-    raft.rule((message, choices) -> check.observe(message));
+    raft.rule((message, _) -> check.observe(message));
     raft.run(seconds(1)); // The limits apply only after an idle second.
     for (int server = 0; server < raft.servers(); server++) {
       check.expectCompacted(server);

@@ -95,7 +95,7 @@ final class AcceptorLaws {
       Moment step = now.step("{p} promises ballot %d", args.ballot());
       raisePromise(args.ballot(), "promised", step);
       sentPromises
-          .computeIfAbsent(now.node(), any -> new ArrayList<>())
+          .computeIfAbsent(now.node(), _ -> new ArrayList<>())
           .add(new Promises.Promise(args, reply, step));
     }
   }
@@ -114,8 +114,8 @@ final class AcceptorLaws {
 
   private void raisePromise(int ballot, String action, Moment now) {
     List<PromisedBallot> ballots =
-        promisedBallots.computeIfAbsent(now.node(), any -> new ArrayList<>());
-    if (ballots.isEmpty() || ballot > ballots.get(ballots.size() - 1).ballot()) {
+        promisedBallots.computeIfAbsent(now.node(), _ -> new ArrayList<>());
+    if (ballots.isEmpty() || ballot > ballots.getLast().ballot()) {
       ballots.add(new PromisedBallot(ballot, action, now));
     }
   }

@@ -48,10 +48,10 @@ final class OpenSlotDiagnosis {
         .receivesAnswer(AcceptArgs.class, slots::recordAcceptance)
         .answers(
             HeartbeatArgs.class,
-            (now, args, reply) ->
+            (_, _, reply) ->
                 slots.highestExecuted = Math.max(slots.highestExecuted, reply.executed()))
         .sends(HeartbeatArgs.class, slots::recordAnnouncements)
-        .describesRejections(client -> slots.describeFirstOpenSlot());
+        .describesRejections(_ -> slots.describeFirstOpenSlot());
   }
 
   private void recordProposals(Moment now, AcceptArgs args) {

@@ -46,7 +46,7 @@ final class Promises {
   }
 
   List<Promise> receivedBy(String leader, int ballot) {
-    return ballotsOf(leader).computeIfAbsent(ballot, any -> new ArrayList<>());
+    return ballotsOf(leader).computeIfAbsent(ballot, _ -> new ArrayList<>());
   }
 
   /** How many servers have promised the ballot to this moment's node, counting that node itself. */
@@ -63,6 +63,6 @@ final class Promises {
   }
 
   private NavigableMap<Integer, List<Promise>> ballotsOf(String leader) {
-    return byLeader.computeIfAbsent(leader, any -> new TreeMap<>());
+    return byLeader.computeIfAbsent(leader, _ -> new TreeMap<>());
   }
 }

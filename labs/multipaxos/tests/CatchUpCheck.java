@@ -42,7 +42,7 @@ public final class CatchUpCheck {
   /** Call this when all servers are up and connected, and all operations are complete. */
   public static void run(Service<Appender> paxos) {
     CatchUpCheck check = new CatchUpCheck(paxos);
-    paxos.rule((message, choices) -> check.observe(message));
+    paxos.rule((message, _) -> check.observe(message));
     paxos.run(seconds(1)); // The limits on the disk apply only after an idle second.
     int slot = check.highestExecutedSlot();
     for (int server = 0; server < paxos.servers(); server++) {

@@ -144,7 +144,7 @@ public final class MultipaxosSteps {
    */
   public static void tryToElect(Service<Appender> paxos, int server) {
     int before = highestBallot(paxos);
-    paxos.rule((message, choices) ->
+    paxos.rule((message, _) ->
         message.is(PrepareArgs.class) && !message.reply() && message.from() != server
             ? Verdict.DROP
             : Verdict.PASS);

@@ -72,10 +72,10 @@ final class AfterSnapshotLaw {
     List<Object> followerAndTerm = List.of(now.other(), args.term());
     outdatedAcknowledgements.computeIfPresent(
         followerAndTerm,
-        (key, outdated) -> args.prevLogIndex() < outdated.leaderIndex() ? null : outdated);
+        (_, outdated) -> args.prevLogIndex() < outdated.leaderIndex() ? null : outdated);
     acknowledgements.computeIfPresent(
         followerAndTerm,
-        (key, acknowledgement) ->
+        (_, acknowledgement) ->
             args.prevLogIndex() >= acknowledgement.index() ? null : acknowledgement);
   }
 

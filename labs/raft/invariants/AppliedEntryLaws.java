@@ -133,7 +133,7 @@ final class AppliedEntryLaws {
   private void recordReceivedRequest(Moment now, EntriesArgs args) {
     recordLeaderTerm(now, args);
     receivedRequests
-        .computeIfAbsent(now.node(), any -> new ArrayList<>())
+        .computeIfAbsent(now.node(), _ -> new ArrayList<>())
         .add(new ReceivedRequest(args, now));
   }
 

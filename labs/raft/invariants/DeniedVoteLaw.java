@@ -68,7 +68,7 @@ final class DeniedVoteLaw {
         .asks(
             "What makes {p} deny a vote? What happens to its vote when a new term begins, and how does it compare two logs?")
         .sends(VoteArgs.class, checker::recordVote)
-        .receives(EntriesArgs.class, (now, args) -> checker.denials.remove(now.node()))
+        .receives(EntriesArgs.class, (now, _) -> checker.denials.remove(now.node()))
         .restarts(now -> checker.denials.remove(now.node()))
         .sends(
             VoteArgs.class,
@@ -119,7 +119,7 @@ final class DeniedVoteLaw {
       return;
     }
     Map<Integer, Moment> denialsByTerm =
-        denials.computeIfAbsent(now.node(), any -> new LinkedHashMap<>());
+        denials.computeIfAbsent(now.node(), _ -> new LinkedHashMap<>());
     if (denialsByTerm.putIfAbsent(vote.term(), now) == null
         && denialsByTerm.size() == MIN_DENIED_TERMS) {
       reportLikelyCause(now, vote, denialsByTerm);

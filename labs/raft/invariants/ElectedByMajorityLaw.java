@@ -58,7 +58,7 @@ final class ElectedByMajorityLaw {
             (now, vote) -> candidacies.putIfAbsent(List.of(now.node(), vote.term()), now))
         .receives(EntriesArgs.class, (now, args) -> recordTermSeen(now, args.term()))
         .receives(VoteArgs.class, (now, vote) -> recordTermSeen(now, vote.term()))
-        .receivesAnswer(EntriesArgs.class, (now, args, reply) -> recordTermSeen(now, reply.term()))
+        .receivesAnswer(EntriesArgs.class, (now, _, reply) -> recordTermSeen(now, reply.term()))
         .receivesAnswer(
             VoteArgs.class,
             (now, vote, reply) -> {
@@ -78,7 +78,7 @@ final class ElectedByMajorityLaw {
   }
 
   private List<ReceivedReply> repliesAt(Moment now) {
-    return voteReplies.computeIfAbsent(now.node(), any -> new ArrayList<>());
+    return voteReplies.computeIfAbsent(now.node(), _ -> new ArrayList<>());
   }
 
   private List<ReceivedReply> repliesMatching(Moment now, Predicate<ReceivedReply> test) {
@@ -141,7 +141,7 @@ final class ElectedByMajorityLaw {
     // A reply that arrived just before the server began to lead is probably what it miscounted.
     List<ReceivedReply> recent =
         repliesMatching(now, reply -> now.millisSince(reply.arrival()) <= MAX_SYNC_MILLIS);
-    ReceivedReply last = recent.isEmpty() ? null : recent.get(recent.size() - 1);
+    ReceivedReply last = recent.isEmpty() ? null : recent.getLast();
     if (last != null && last.ok() && last.term() < term) {
       proof.add(
           last.arrival()

@@ -87,7 +87,7 @@ final class FreshReadLaw {
             EntriesArgs.class,
             (now, args) -> checker.commitBounds.merge(now.node(), args.leaderCommit(), Math::max))
         .receivesAnswer(EntriesArgs.class, checker::recordFollowerReply)
-        .sends(WriteArgs.class, (now, write) -> checker.recordReadStart(write))
+        .sends(WriteArgs.class, (_, write) -> checker.recordReadStart(write))
         .receives(WriteArgs.class, checker::recordArrival)
         .receivesAnswer(WriteArgs.class, checker::recordCompletion)
         .answers(WriteArgs.class, checker::checkRead);
@@ -100,7 +100,7 @@ final class FreshReadLaw {
   private void recordLeader(Moment now, EntriesArgs args) {
     firstRequests.putIfAbsent(List.of(now.node(), args.term(), now.other()), now);
     laterTermReplies.computeIfPresent(
-        now.node(), (node, reply) -> reply.term() > args.term() ? reply : null);
+        now.node(), (_, reply) -> reply.term() > args.term() ? reply : null);
     ledTerms.merge(
         now.node(),
         new TermSeen(args.term(), now),

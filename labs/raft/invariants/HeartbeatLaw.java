@@ -76,7 +76,7 @@ final class HeartbeatLaw {
         .receives(VoteArgs.class, (now, vote) -> checker.recordTermSeen(now, vote.term()))
         .receivesAnswer(
             EntriesArgs.class,
-            (now, args, reply) -> {
+            (now, _, reply) -> {
               checker.recordTermSeen(now, reply.term());
               Leader leader = checker.leaders.get(now.node());
               if (leader != null) {
@@ -90,11 +90,11 @@ final class HeartbeatLaw {
 
   private void recordRequest(Moment now, int term) {
     recordTermSeen(now, term);
-    leaders.computeIfAbsent(now.node(), any -> new Leader(term)).lastRequests.put(now.other(), now);
+    leaders.computeIfAbsent(now.node(), _ -> new Leader(term)).lastRequests.put(now.other(), now);
   }
 
   private void recordTermSeen(Moment now, int term) {
-    leaders.computeIfPresent(now.node(), (node, leader) -> term > leader.term ? null : leader);
+    leaders.computeIfPresent(now.node(), (_, leader) -> term > leader.term ? null : leader);
   }
 
   private void onCandidacy(Moment now, int term) {

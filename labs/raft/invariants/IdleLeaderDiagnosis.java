@@ -114,7 +114,7 @@ final class IdleLeaderDiagnosis {
         .receives(WriteArgs.class, checker::recordWrite)
         .answers(
             WriteArgs.class,
-            (now, write, reply) -> {
+            (_, write, reply) -> {
               if (reply.ok()) {
                 checker.pendingWrites.remove(write);
               }
@@ -128,7 +128,7 @@ final class IdleLeaderDiagnosis {
       pendingWrites.merge(
           write,
           new PendingWrite(write, now, now),
-          (old, retry) -> new PendingWrite(write, old.first(), now));
+          (old, _) -> new PendingWrite(write, old.first(), now));
     }
   }
 
@@ -147,7 +147,7 @@ final class IdleLeaderDiagnosis {
       commitIndex = Math.max(commitIndex, args.leaderCommit());
       // A leader that tries something else isn't stuck, even if that request gets no reply.
       replyStreaks.computeIfPresent(
-          now.other(), (any, streak) -> streak.isEndedBy(args) ? null : streak);
+          now.other(), (_, streak) -> streak.isEndedBy(args) ? null : streak);
       while (firstSends.size() < RaftLaws.lastIndex(args)) {
         firstSends.add(now);
       }
@@ -161,7 +161,7 @@ final class IdleLeaderDiagnosis {
           now.other(), new ReplyStreak(reply.ok(), index, now, now), ReplyStreak::followedBy);
       if (reply.ok()) {
         TreeMap<Integer, Moment> byIndex =
-            acknowledgements.computeIfAbsent(now.other(), any -> new TreeMap<>());
+            acknowledgements.computeIfAbsent(now.other(), _ -> new TreeMap<>());
         if (byIndex.ceilingKey(index) == null) {
           byIndex.put(index, now);
         }

@@ -190,7 +190,7 @@ final class KeepsEntriesLaw {
   private void reportTruncation(
       Moment now, Held knownLog, int leaderTerm, Place missing, Moment shortRequest) {
     // The evidence for an entry begins with the request that first carried it.
-    Moment entryFirstSent = logs.evidence(leaderTerm, missing.index()).get(0);
+    Moment entryFirstSent = logs.evidence(leaderTerm, missing.index()).getFirst();
     boolean predatesEntry = entryFirstSent.follows(shortRequest.sent());
     String entryName = entries.shortName(missing);
     String message = predatesEntry ? "an old message" : "a message";

@@ -62,7 +62,7 @@ final class MajorityFirstLaw {
             (now, args) ->
                 checker.receivedCommitIndex.merge(now.node(), args.leaderCommit(), Math::max))
         .sends(EntriesArgs.class, checker::checkCommitIndex)
-        .sends(WriteArgs.class, (now, write) -> checker.currentWrites.put(write.clientId(), write))
+        .sends(WriteArgs.class, (_, write) -> checker.currentWrites.put(write.clientId(), write))
         .answers(WriteArgs.class, checker::checkReply);
   }
 
@@ -89,7 +89,7 @@ final class MajorityFirstLaw {
               .shows("leaderCommit", "committed");
       Moment sent =
           logs.at(args.term(), index).isPresent()
-              ? logs.evidence(args.term(), index).get(0)
+              ? logs.evidence(args.term(), index).getFirst()
               : announcement;
       reportEarlyCommit(
           announcement, place, sent, "announced entry %d as committed".formatted(index), "commits");

@@ -105,7 +105,7 @@ final class MatchIndexDiagnosis {
       return;
     }
     ReceivedReply received = new ReceivedReply(args, reply, vote.term(), now);
-    replies.computeIfAbsent(now.node(), any -> new ArrayList<>()).add(received);
+    replies.computeIfAbsent(now.node(), _ -> new ArrayList<>()).add(received);
     boolean isFromEarlierTerm = args.term() < vote.term();
     if (reply.ok() && isFromEarlierTerm && received.lastIndex() > vote.lastLogIndex()) {
       suspectLateReply(now, received, vote);
@@ -268,6 +268,6 @@ final class MatchIndexDiagnosis {
   }
 
   private static ReceivedReply last(List<ReceivedReply> replies) {
-    return replies.get(replies.size() - 1);
+    return replies.getLast();
   }
 }

@@ -41,9 +41,9 @@ final class NextIndexDiagnosis {
             (now, args) ->
                 pendingReports.compute(
                     now.other(),
-                    (follower, old) ->
+                    (_, _) ->
                         args.prevLogIndex() < 0 ? () -> reportNegativeIndex(now, args) : null))
-        .stalls(end -> pendingReports.values().forEach(Runnable::run))
+        .stalls(_ -> pendingReports.values().forEach(Runnable::run))
         .receivesAnswer(
             EntriesArgs.class,
             (now, args, reply) -> {
@@ -53,9 +53,9 @@ final class NextIndexDiagnosis {
                 return;
               }
               List<Rejection> rejections =
-                  consecutiveRejections.computeIfAbsent(follower, any -> new ArrayList<>());
+                  consecutiveRejections.computeIfAbsent(follower, _ -> new ArrayList<>());
               rejections.add(new Rejection(args.prevLogIndex(), now));
-              if (rejections.size() > rejections.get(0).prevLogIndex()) {
+              if (rejections.size() > rejections.getFirst().prevLogIndex()) {
                 blameRepeatedRejection(now, rejections);
               }
             });

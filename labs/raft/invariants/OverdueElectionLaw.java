@@ -116,19 +116,18 @@ final class OverdueElectionLaw {
         .sends(VoteArgs.class, (now, vote) -> checker.onCandidacy(now, vote.term()))
         .sends(EntriesArgs.class, checker::onEntriesSent)
         .restarts(checker::onRestart)
-        .receives(WriteArgs.class, (now, write) -> checker.startTimerIfUnset(now))
+        .receives(WriteArgs.class, (now, _) -> checker.startTimerIfUnset(now))
         .receives(VoteArgs.class, (now, vote) -> checker.onTermSeen(now, vote.term()))
         .receives(EntriesArgs.class, checker::onEntriesReceived)
-        .receivesAnswer(VoteArgs.class, (now, vote, reply) -> checker.onTermSeen(now, reply.term()))
-        .receivesAnswer(
-            EntriesArgs.class, (now, args, reply) -> checker.onTermSeen(now, reply.term()))
+        .receivesAnswer(VoteArgs.class, (now, _, reply) -> checker.onTermSeen(now, reply.term()))
+        .receivesAnswer(EntriesArgs.class, (now, _, reply) -> checker.onTermSeen(now, reply.term()))
         .answers(EntriesArgs.class, checker::onEntriesReplySent)
         .answers(VoteArgs.class, checker::onVoteReplySent)
         .stalls(end -> checker.timers.values().forEach(timer -> checker.explainStall(end, timer)));
   }
 
   private Timer timerAt(Moment now) {
-    return timers.computeIfAbsent(now.node(), any -> new Timer());
+    return timers.computeIfAbsent(now.node(), _ -> new Timer());
   }
 
   private void onCandidacy(Moment now, int term) {

@@ -76,15 +76,15 @@ final class RandomTimeoutLaw {
         .stalls(checker::explainStall)
         .asks(
             "When does {p} pick its random timeout, and who wins if two servers always time out together?")
-        .receives(EntriesArgs.class, (now, args) -> checker.timerResets.put(now.node(), now))
+        .receives(EntriesArgs.class, (now, _) -> checker.timerResets.put(now.node(), now))
         .receives(
             VoteArgs.class,
-            (now, vote) -> {
+            (now, _) -> {
               if (!now.other().equals(now.node())) {
                 checker.timerResets.remove(now.node()); // It may have reset its timer, or not.
               }
             })
-        .sends(EntriesArgs.class, (now, args) -> checker.timerResets.remove(now.node()))
+        .sends(EntriesArgs.class, (now, _) -> checker.timerResets.remove(now.node()))
         .sends(VoteArgs.class, (now, vote) -> checker.onCandidacy(now, vote.term()))
         .restarts(now -> {
           checker.timerResets.remove(now.node());
@@ -93,7 +93,7 @@ final class RandomTimeoutLaw {
   }
 
   private void onCandidacy(Moment now, int term) {
-    Map<String, Moment> rivals = candidates.computeIfAbsent(term, any -> new LinkedHashMap<>());
+    Map<String, Moment> rivals = candidates.computeIfAbsent(term, _ -> new LinkedHashMap<>());
     if (rivals.putIfAbsent(now.node(), now) == null) {
       if (rivals.size() > 1) {
         checkSimultaneousElections(now, term);
@@ -175,7 +175,7 @@ final class RandomTimeoutLaw {
     if (lastReset == null) {
       return;
     }
-    List<Wait> serverWaits = waits.computeIfAbsent(now.node(), any -> new ArrayList<>());
+    List<Wait> serverWaits = waits.computeIfAbsent(now.node(), _ -> new ArrayList<>());
     long waited = now.millisSince(lastReset);
     serverWaits.add(new Wait(waited, term, now));
     if (serverWaits.size() == MIN_EQUAL_WAITS

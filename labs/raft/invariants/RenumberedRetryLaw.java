@@ -48,14 +48,14 @@ final class RenumberedRetryLaw {
             })
         .receivesAnswer(
             WriteArgs.class,
-            (now, write, reply) -> {
+            (now, _, reply) -> {
               if (reply.ok()) {
                 pendingByClient.remove(now.node());
               }
             })
         .answers(
             WriteArgs.class,
-            (now, write, reply) -> {
+            (now, _, reply) -> {
               if (reply.ok()) {
                 renumberedWrites.stream()
                     .filter(renumbered ->

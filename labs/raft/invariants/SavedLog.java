@@ -23,7 +23,7 @@ record SavedLog(int snapshotIndex, List<Entry> log, Moment lastWrite) {
   static Optional<SavedLog> read(Moment now, SentEntries entries) {
     List<Entry> log = now.onDisk(Entry.class);
     return now.lastChange(Entry.class)
-        .filter(write -> log.stream().allMatch(entries::has))
+        .filter(_ -> log.stream().allMatch(entries::has))
         .map(write ->
             new SavedLog(SnapshotLaws.snapshotOnDisk(now).lastIncludedIndex(), log, write));
   }

@@ -80,7 +80,7 @@ final class SentEntries {
     boolean shared =
         byPlace.keySet().stream()
             .anyMatch(other -> !other.equals(place) && quotedCommand(other).equals(command));
-    return command.filter(any -> !shared).orElse("entry " + place.index());
+    return command.filter(_ -> !shared).orElse("entry " + place.index());
   }
 
   /** Returns a phrase such as {@code entry 3 of term 2 ("a1")}. */

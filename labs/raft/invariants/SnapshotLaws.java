@@ -116,7 +116,7 @@ final class SnapshotLaws {
           Place last = lastEntry(snapshotOnDisk(now));
           byServer.computeIfPresent(
               now.node(),
-              (node, saved) -> saved.last().equals(last) ? saved : new SavedSnapshot(last, now));
+              (_, saved) -> saved.last().equals(last) ? saved : new SavedSnapshot(last, now));
         });
   }
 
@@ -224,8 +224,8 @@ final class SnapshotLaws {
         .asks(
             "Which entries does the snapshot cover, and has {p} acknowledged any later entries to a leader?")
         .answers(EntriesArgs.class, this::checkNewEntriesKept)
-        .writes(Snapshot.class, (now, snapshot) -> checkAcknowledgedEntriesKept(now))
-        .answers(SnapshotArgs.class, (now, args, reply) -> checkAcknowledgedEntriesKept(now));
+        .writes(Snapshot.class, (now, _) -> checkAcknowledgedEntriesKept(now))
+        .answers(SnapshotArgs.class, (now, _, _) -> checkAcknowledgedEntriesKept(now));
   }
 
   /**

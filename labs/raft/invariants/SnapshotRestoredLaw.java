@@ -37,7 +37,7 @@ final class SnapshotRestoredLaw {
         .asks("Which of {p}'s fields does the snapshot cover, and which line sets them?")
         .sends(
             WriteArgs.class,
-            (now, write) -> checker.latestOpIds.merge(write.clientId(), write.opId(), Math::max))
+            (_, write) -> checker.latestOpIds.merge(write.clientId(), write.opId(), Math::max))
         .restarts(now -> checker.loadedSnapshots.put(now.node(), LoadedSnapshot.fromDisk(now)))
         .answers(SnapshotArgs.class, checker::recordInstall)
         .answers(WriteArgs.class, checker::checkReply);

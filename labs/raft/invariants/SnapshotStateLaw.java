@@ -131,16 +131,14 @@ final class SnapshotStateLaw {
         .from("Raft, section 7 and figure 12")
         .asks(
             "Does {p}'s snapshot hold all of its state, including the duplicate table, as of the snapshot's last entry?")
-        .answers(VoteArgs.class, (now, args, reply) -> checker.terms.put(now.node(), reply.term()))
-        .answers(
-            EntriesArgs.class, (now, args, reply) -> checker.terms.put(now.node(), reply.term()))
-        .answers(
-            SnapshotArgs.class, (now, args, reply) -> checker.terms.put(now.node(), reply.term()))
+        .answers(VoteArgs.class, (now, _, reply) -> checker.terms.put(now.node(), reply.term()))
+        .answers(EntriesArgs.class, (now, _, reply) -> checker.terms.put(now.node(), reply.term()))
+        .answers(SnapshotArgs.class, (now, _, reply) -> checker.terms.put(now.node(), reply.term()))
         .receives(SnapshotArgs.class, checker::onSnapshotReceived)
         .restarts(checker::onRestart)
         .answers(
             WriteArgs.class,
-            (now, write, reply) -> checker.runsOtherLab |= RaftLaws.isOtherLabResult(reply))
+            (_, _, reply) -> checker.runsOtherLab |= RaftLaws.isOtherLabResult(reply))
         .writes(Snapshot.class, checker::checkSnapshot)
         .sends(SnapshotArgs.class, (now, args) -> checker.checkSnapshot(now, args.snapshot()));
   }
@@ -159,7 +157,7 @@ final class SnapshotStateLaw {
 
   private void recordLoad(String server, LoadedSnapshot loaded) {
     if (loaded.snapshot().lastIncludedIndex() > 0) {
-      loadedSnapshots.computeIfAbsent(server, any -> new ArrayList<>()).add(loaded);
+      loadedSnapshots.computeIfAbsent(server, _ -> new ArrayList<>()).add(loaded);
     }
   }
 
@@ -224,7 +222,7 @@ final class SnapshotStateLaw {
     boolean executed =
         !entry.word().isEmpty() && executedWrites.add(List.of(entry.clientId(), entry.opId()));
     text.append(executed ? entry.word() : "");
-    int writeCount = states.get(states.size() - 1).writeCount() + (executed ? 1 : 0);
+    int writeCount = states.getLast().writeCount() + (executed ? 1 : 0);
     states.add(new State(place, entry, executed, text.length(), writeCount));
   }
 
@@ -320,7 +318,7 @@ final class SnapshotStateLaw {
       return;
     }
     // The server may have corrupted its state when it loaded a snapshot, so show that too.
-    LoadedSnapshot lastLoad = loads.get(loads.size() - 1);
+    LoadedSnapshot lastLoad = loads.getLast();
     now.step("{p} has a snapshot up to entry %d %s", index, defect)
         .breaks(
             headline("%s created a wrong snapshot", now.node())

@@ -65,7 +65,7 @@ final class StepsDownLaw {
   }
 
   private ServerHistory historyAt(Moment now) {
-    return servers.computeIfAbsent(now.node(), any -> new ServerHistory());
+    return servers.computeIfAbsent(now.node(), _ -> new ServerHistory());
   }
 
   private void onCandidacy(Moment now, int term) {

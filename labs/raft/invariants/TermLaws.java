@@ -63,12 +63,12 @@ final class TermLaws {
         .from("Raft, figure 2, Rules for All Servers")
         .shows("term")
         .asks("What does {p} do when it sees a higher term, and does that term survive a crash?")
-        .receives(EntriesArgs.class, (now, args) -> checker.recordLeaderContact(now))
-        .sends(EntriesArgs.class, (now, args) -> checker.recordLeaderContact(now))
+        .receives(EntriesArgs.class, (now, _) -> checker.recordLeaderContact(now))
+        .sends(EntriesArgs.class, (now, _) -> checker.recordLeaderContact(now))
         // A winner leads before its first heartbeat, and a restarted server may have had a leader.
         .receivesAnswer(
             VoteArgs.class,
-            (now, vote, reply) -> {
+            (now, _, reply) -> {
               if (reply.ok() && !now.other().equals(now.node())) {
                 checker.recordLeaderContact(now);
               }
@@ -79,7 +79,7 @@ final class TermLaws {
             EntriesArgs.class,
             (now, args, reply) -> checker.checkReplyTerm(now, args.term(), reply.term()))
         .receivesAnswer(
-            EntriesArgs.class, (now, args, reply) -> checker.recordReceivedReply(now, reply))
+            EntriesArgs.class, (now, _, reply) -> checker.recordReceivedReply(now, reply))
         .sends(EntriesArgs.class, checker::checkLeaderSteppedDown)
         // A term that a server received but never sent need not be on its disk.
         .restarts(now -> checker.highestReplyTerms.remove(now.node()));

@@ -65,7 +65,7 @@ final class UnansweredCommitDiagnosis {
     UnansweredCommitDiagnosis checker = new UnansweredCommitDiagnosis();
     return law.receives(WriteArgs.class, checker::recordArrival)
         .sends(EntriesArgs.class, checker::recordProgress)
-        .answers(WriteArgs.class, (now, write, reply) -> checker.recordReply(now, write))
+        .answers(WriteArgs.class, (now, write, _) -> checker.recordReply(now, write))
         .stalls(checker::explainStall);
   }
 

@@ -72,7 +72,7 @@ final class UnseenEntryLaws {
   private void recordEntries(Moment now, EntriesArgs args) {
     int index = args.prevLogIndex();
     for (Entry entry : args.entries()) {
-      entryTerms.computeIfAbsent(now.node(), any -> new HashMap<>()).put(++index, entry.term());
+      entryTerms.computeIfAbsent(now.node(), _ -> new HashMap<>()).put(++index, entry.term());
     }
   }
 

@@ -55,11 +55,11 @@ final class VoteRequestLaw {
         .shows("term", "vote")
         .asks("What does {p} wait for between the vote requests of one election?")
         .sends(VoteArgs.class, checker::checkParallel)
-        .stalls(end -> checker.histories.values().forEach(VoteRequestLaw::checkEnoughReceivers));
+        .stalls(_ -> checker.histories.values().forEach(VoteRequestLaw::checkEnoughReceivers));
   }
 
   private void checkParallel(Moment now, VoteArgs vote) {
-    RequestHistory history = histories.computeIfAbsent(now.node(), any -> new RequestHistory(now));
+    RequestHistory history = histories.computeIfAbsent(now.node(), _ -> new RequestHistory(now));
     history.last = now;
     if (now.other().equals(now.node())
         || !sentRequests.add(List.of(now.node(), vote.term(), now.other()))) {

@@ -29,10 +29,10 @@ class Scenes {
   @Lesson(id = "hole", title = "A new leader fills a hole")
   void hole(@Servers(value = 3, clients = 2) Service<Appender> paxos) {
     HeartbeatArgs firstHeartbeat = leaderAfter(-1, paxos);
-    paxos.rule((message, choices) ->
+    paxos.rule((message, _) ->
         message
                 .as(AcceptArgs.class)
-                .filter(accept -> accept.entries().get(0).slot() == 1)
+                .filter(accept -> accept.entries().getFirst().slot() == 1)
                 .isPresent()
             ? Verdict.DROP
             : Verdict.PASS);

@@ -75,7 +75,7 @@ public final class ChildBench {
     ChildHosts soloHosts = newChildHosts();
     try (ChildHosts hosts = newChildHosts();
         soloHosts) {
-      GradedHosts graded = new GradedHosts(hosts, (test, seed) -> OptionalInt.of(0), soloHosts);
+      GradedHosts graded = new GradedHosts(hosts, (_, _) -> OptionalInt.of(0), soloHosts);
       LessonRunner runner = new LessonRunner(solution, pool, graded);
       for (int i = 0; i < REPLAYED_ALONE; i++) {
         runner.run(tests.get(i * tests.size() / REPLAYED_ALONE), ONE_SEED);

@@ -91,7 +91,7 @@ public final class JobBench {
       return resident.find()
           ? OptionalLong.of(Long.parseLong(resident.group(1)) * 1024)
           : OptionalLong.empty();
-    } catch (IOException ended) {
+    } catch (IOException _) {
       return OptionalLong.empty();
     }
   }

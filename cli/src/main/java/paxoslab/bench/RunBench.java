@@ -97,7 +97,7 @@ public record RunBench(Solution solution, Path folder, int operations) {
             /* isStore= */ true,
             SERVERS,
             ANY_FREE_PORT,
-            notice -> {})) {
+            _ -> {})) {
       double wall = watch.wallSeconds();
       MeasuredStore ours = new MeasuredStore("the lab", new LabRequests(launcher), before);
       double cpu = ours.cpuSeconds();
@@ -228,7 +228,7 @@ public record RunBench(Solution solution, Path folder, int operations) {
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
         try {
           nodes.processes.add(command.start());
-        } catch (IOException missing) {
+        } catch (IOException _) {
           return Optional.empty();
         }
       }

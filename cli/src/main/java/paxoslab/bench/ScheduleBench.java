@@ -43,7 +43,7 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
     Stopwatch watch = new Stopwatch();
     ExhaustiveSearch search =
         new ExhaustiveSearch(solution, pool, new LocalHosts(solution), new Scope(3, 2, 1));
-    Optional<RunResult> failing = search.run(() -> true, traces -> {});
+    Optional<RunResult> failing = search.run(() -> true, _ -> {});
     if (failing.isPresent()) {
       throw new IllegalStateException("a rule was violated: " + failing.get().failure());
     } else if (!search.isComplete()) {
@@ -65,7 +65,7 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
     RandomSearch search =
         new RandomSearch(new ScheduleRunner(solution, pool, new Scope(3, 2, ballots)));
     Stopwatch watch = new Stopwatch();
-    search.run(1, () -> search.coverage().runs() < SCHEDULES, coverage -> {});
+    search.run(1, () -> search.coverage().runs() < SCHEDULES, _ -> {});
     return watch.figure(label, SCHEDULES / watch.cpuSeconds(), "a CPU second", target);
   }
 
@@ -98,8 +98,7 @@ public record ScheduleBench(CarrierPool pool, Solution solution) {
     for (int i = 0; i < SEARCHES; i++) {
       RandomSearch search = new RandomSearch(schedules);
       Optional<RunResult> failing =
-          search.run(
-              1 + (long) i * MAX_RUNS, () -> search.coverage().runs() < MAX_RUNS, coverage -> {});
+          search.run(1 + (long) i * MAX_RUNS, () -> search.coverage().runs() < MAX_RUNS, _ -> {});
       runs += search.coverage().runs();
       failing.ifPresent(failingRuns::add);
     }

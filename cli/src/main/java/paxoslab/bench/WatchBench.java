@@ -28,7 +28,7 @@ public record WatchBench(List<String> program, String lab, Path solution, int ro
   private static final long QUIET_MILLIS = 300;
 
   public List<Figure> measure() throws IOException, InterruptedException {
-    Path file = Folders.entries(solution, "*.java").get(0);
+    Path file = Folders.entries(solution, "*.java").getFirst();
     String source = Files.readString(file);
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of("test", "--watch", "--fail-fast", "--lab", lab));

@@ -139,7 +139,7 @@ final class CourseLessons {
     if (namesOneLab()) {
       return course.resolveLab(requestedLab, root);
     } else if (!selectedIds.isEmpty()) {
-      return labOf(LessonChoice.of(root, selectedIds).get(0));
+      return labOf(LessonChoice.of(root, selectedIds).getFirst());
     }
     return course.latestBegunLab(DefaultSolution.STUB, root);
   }

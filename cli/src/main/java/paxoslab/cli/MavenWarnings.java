@@ -67,7 +67,7 @@ final class MavenWarnings {
     try {
       lab.solution("skeleton", root);
       return true;
-    } catch (SolutionException rejected) {
+    } catch (SolutionException _) {
       return false;
     }
   }

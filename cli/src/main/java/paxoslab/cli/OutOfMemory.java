@@ -51,7 +51,7 @@ final class OutOfMemory implements Thread.UncaughtExceptionHandler {
             .toList();
     try {
       awaitThrashing(() -> collectionMillis(collectors), WINDOW_MILLIS);
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       return;
     }
     try {

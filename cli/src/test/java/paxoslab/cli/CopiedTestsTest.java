@@ -75,7 +75,7 @@ class CopiedTestsTest {
 
   @Test
   void aCopyMayKeepItsPackageAndItsName() throws IOException {
-    write("OneProposerLessons", sourceWithOwnIds(Part.A.lessons().get(0)));
+    write("OneProposerLessons", sourceWithOwnIds(Part.A.lessons().getFirst()));
 
     assertThat(OwnLessons.load(root))
         .allMatch(LessonMethod::isOwn)

@@ -90,8 +90,8 @@ class ExploreShardsTest {
 
     lab.run("explore", "--merge", "1.json", "2.json");
     assertThat(lab.out())
-        .contains("seed " + seeds.get(0) + " is the first that violated a rule")
-        .contains("--seed " + seeds.get(0) + " --budget 1");
+        .contains("seed " + seeds.getFirst() + " is the first that violated a rule")
+        .contains("--seed " + seeds.getFirst() + " --budget 1");
 
     Path shard = root.resolve("1.json");
     Files.writeString(

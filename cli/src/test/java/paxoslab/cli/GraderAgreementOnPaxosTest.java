@@ -27,7 +27,7 @@ class GraderAgreementOnPaxosTest extends GraderAgreement {
             FaultTrial.student(Assignment.of("A", PROJECT).sources("reference", PROJECT).files()));
     sources.compute(
         "Learner.java",
-        (file, text) ->
+        (_, text) ->
             text.replace("chosen = v;", "chosen = v instanceof String s ? s.stripTrailing() : v;"));
     Path peer = FaultsCommand.write(output.resolve("ada"), sources);
     List<String> selection = List.of("--only", "A09");

@@ -191,7 +191,7 @@ class MaelstromTest {
       nodes.put(name, node);
       inputs.put(name, node.outputWriter(StandardCharsets.UTF_8));
     }
-    nodes.forEach((name, node) -> new Thread(() -> route(node)).start());
+    nodes.forEach((_, node) -> new Thread(() -> route(node)).start());
     for (String name : names) {
       JsonObject init = new JsonObject();
       init.addProperty("type", "init");
@@ -213,7 +213,7 @@ class MaelstromTest {
           send(to, message);
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The node, or the one that it spoke to, has ended with its input.
     }
   }

@@ -67,7 +67,7 @@ class OneScoreTest {
             FaultTrial.student(Assignment.of("A", PROJECT).sources("reference", PROJECT).files()));
     sources.compute(
         "Proposer.java",
-        (file, text) ->
+        (_, text) ->
             text.replace("reply.na() > highestAccepted", "reply.na() != Acceptor.NONE")
                 .replace("private int round;", "private int round, failures;")
                 .replace(

@@ -98,7 +98,7 @@ class CourseFilesTest {
     for (String folder : List.of("docs/gallery", "labs")) {
       try (Stream<Path> files = Files.walk(PagesTest.ROOT.resolve(folder))) {
         for (Path run : files.filter(file -> file.toString().endsWith(".jsonl")).toList()) {
-          String header = Files.readAllLines(run).get(0);
+          String header = Files.readAllLines(run).getFirst();
           titles.add(JsonParser.parseString(header).getAsJsonObject().get("title").getAsString());
         }
       }
@@ -169,7 +169,7 @@ class CourseFilesTest {
     List<Map<?, ?>> steps = steps(workflow("github-students.yml"));
     List<String> commands =
         steps.stream().filter(s -> s.containsKey("run")).map(s -> s.get("run").toString()).toList();
-    Object kept = map(steps.get(steps.size() - 1).get("with")).get("path");
+    Object kept = map(steps.getLast().get("with")).get("path");
 
     String[] grade = commands.get(0).substring("sh lab ".length()).split(" ");
     assertThat(new Lab(root, new VerdictWorkers()).run(grade)).isZero();

@@ -33,8 +33,8 @@ class WalkThroughTest {
             .group(1);
     StaffTree tree = StaffTree.in(root);
     tree.withCourse();
-    tree.put("course.json", page.blocks("json").get(0).text());
-    tree.put("lessons/src/hidden/LateAccept.java", page.blocks("java").get(0).text());
+    tree.put("course.json", page.blocks("json").getFirst().text());
+    tree.put("lessons/src/hidden/LateAccept.java", page.blocks("java").getFirst().text());
     Lab lab = new Lab(root, new VerdictWorkers());
     Path correct = HandedIn.correct(root.resolve("in"), "ada");
     Path unsafe = HandedIn.promiseBreaker(root.resolve("in"), "bob");

@@ -38,8 +38,7 @@ record BundleContents(Path from, BundleManifest manifest, SortedMap<String, byte
     }
     try (FileSystem zip = FileSystems.newFileSystem(from);
         Stream<Path> manifests =
-            Files.find(
-                zip.getPath("/"), 3, (path, attributes) -> path.endsWith(BundleManifest.NAME))) {
+            Files.find(zip.getPath("/"), 3, (path, _) -> path.endsWith(BundleManifest.NAME))) {
       return reader.apply(manifests.findFirst().map(Path::getParent).orElse(zip.getPath("/")));
     } catch (ZipException | ProviderNotFoundException e) {
       throw new IOException(from + " is not a zip file, or it is damaged; download it again", e);
@@ -104,7 +103,7 @@ record BundleContents(Path from, BundleManifest manifest, SortedMap<String, byte
   private static <T> Optional<T> ifReadable(IOSupplier<T> reader) {
     try {
       return Optional.of(reader.get());
-    } catch (IOException notABundle) {
+    } catch (IOException _) {
       // The parent may also hold other downloads, and other people's folders.
       return Optional.empty();
     }

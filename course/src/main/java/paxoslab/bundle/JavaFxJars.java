@@ -56,7 +56,7 @@ record JavaFxJars(String folder, SortedMap<String, byte[]> files) {
           ZipFile jar = ZipFile.builder().setPath(file).get();
           jars.put(file.toString(), jar);
           SortedMap<String, RawEntry> entries =
-              bySystem.computeIfAbsent(name.group(2), system -> new TreeMap<>());
+              bySystem.computeIfAbsent(name.group(2), _ -> new TreeMap<>());
           for (ZipArchiveEntry entry : Collections.list(jar.getEntries())) {
             if (!SKIPPED_ENTRIES.matcher(entry.getName()).matches()) {
               entries.put(entry.getName(), new RawEntry(jar, entry));

@@ -34,7 +34,7 @@ record LabClassPath(Map<JarKind, List<Path>> ownEntries, SortedMap<String, byte[
       if (Files.exists(entry) && !IGNORED.matcher(name).matches()) {
         Optional<JarKind> part = JarKind.forClassPathEntry(entry);
         if (part.isPresent()) {
-          parts.computeIfAbsent(part.get(), kind -> new ArrayList<>()).add(entry);
+          parts.computeIfAbsent(part.get(), _ -> new ArrayList<>()).add(entry);
         } else if (Files.isRegularFile(entry)) {
           libraries.put(name, Files.readAllBytes(entry));
         }

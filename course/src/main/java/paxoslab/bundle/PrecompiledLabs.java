@@ -60,7 +60,7 @@ final class PrecompiledLabs {
       LabClasses lab = new LabClasses(folder);
       Map<String, byte[]> classes = lab.get(OutputFolder.locate(root));
       return Optional.of(new CompiledLab(classes, lab.fileName(), lab.pack(classes)));
-    } catch (SolutionException unfinished) {
+    } catch (SolutionException _) {
       // Staff may pack a lab that they are still writing. Any command that uses it reports this.
       return Optional.empty();
     }

@@ -158,11 +158,11 @@ final class StudentProject {
   private String fillTemplate(String template) throws IOException {
     Map<String, Function<String, Optional<String>>> resolvers =
         Map.of(
-            "version", name -> firstGroup(VERSION, staffPom),
-            "junit", name -> firstGroup(JUNIT_VERSION, staffPom),
-            "jvmArguments", name -> firstGroup(JVM_ARGUMENTS, staffPom),
-            "jars", name -> Optional.of(LabJars.LIB + jars.folder()),
-            "dependencies", name -> Optional.of(dependencies()));
+            "version", _ -> firstGroup(VERSION, staffPom),
+            "junit", _ -> firstGroup(JUNIT_VERSION, staffPom),
+            "jvmArguments", _ -> firstGroup(JVM_ARGUMENTS, staffPom),
+            "jars", _ -> Optional.of(LabJars.LIB + jars.folder()),
+            "dependencies", _ -> Optional.of(dependencies()));
     StringBuilder filled = new StringBuilder();
     Matcher placeholder = PLACEHOLDER.matcher(template);
     while (placeholder.find()) {

@@ -64,13 +64,13 @@ final class ThirdParty {
         texts.add(0, JUNIT_SOURCES);
       }
       for (String text : texts) {
-        jarsByText.computeIfAbsent(text, key -> new ArrayList<>()).add(jar.getKey());
+        jarsByText.computeIfAbsent(text, _ -> new ArrayList<>()).add(jar.getKey());
       }
     }
     // List each known Apache-licensed jar under the licence text from another jar.
     for (String jar : jarsWithoutLicence) {
       jarsByText.entrySet().stream()
-          .filter(text -> APACHE_BY_NAME.matcher(jar).matches())
+          .filter(_ -> APACHE_BY_NAME.matcher(jar).matches())
           .filter(text -> APACHE.matcher(text.getKey()).lookingAt())
           .findFirst()
           .orElseThrow(() -> new IOException(jar + " holds no licence; add it to ThirdParty.java"))

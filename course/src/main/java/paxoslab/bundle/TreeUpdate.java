@@ -285,7 +285,7 @@ public final class TreeUpdate {
   }
 
   private void recordFate(Fate fate, String path) {
-    pathsByFate.computeIfAbsent(fate, key -> new TreeSet<>()).add(path);
+    pathsByFate.computeIfAbsent(fate, _ -> new TreeSet<>()).add(path);
   }
 
   private void planDelete(String path) {

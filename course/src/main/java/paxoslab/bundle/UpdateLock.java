@@ -26,7 +26,7 @@ public final class UpdateLock {
     try {
       isLocked = channel.tryLock() != null;
       return isLocked ? Optional.of(channel) : Optional.empty();
-    } catch (OverlappingFileLockException heldByThisProcess) {
+    } catch (OverlappingFileLockException _) {
       return Optional.empty();
     } finally {
       if (!isLocked) {

@@ -20,7 +20,7 @@ public final class CsvTable {
   private final StringBuilder text = new StringBuilder();
 
   public CsvTable row(List<String> cells) {
-    return row(cells, column -> false);
+    return row(cells, _ -> false);
   }
 
   /**

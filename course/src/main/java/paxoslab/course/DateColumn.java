@@ -87,7 +87,7 @@ public record DateColumn(List<@Nullable Instant> times, Set<Integer> unreadableI
 
   /** Parses a single time; empty if there is none or it is ambiguous. */
   public static Optional<Instant> parseTime(String text, CourseZone zone) {
-    return Optional.ofNullable(parse(List.of(text), zone).times.get(0));
+    return Optional.ofNullable(parse(List.of(text), zone).times.getFirst());
   }
 
   /** What a time without an offset may mean: nothing, one time, or two if it is ambiguous. */
@@ -130,7 +130,7 @@ public record DateColumn(List<@Nullable Instant> times, Set<Integer> unreadableI
             : text;
     try {
       return Optional.of(OffsetDateTime.parse(iso));
-    } catch (DateTimeParseException e) {
+    } catch (DateTimeParseException _) {
       return Optional.empty();
     }
   }
@@ -138,8 +138,7 @@ public record DateColumn(List<@Nullable Instant> times, Set<Integer> unreadableI
   /** Parses a local time without an offset. */
   public static Optional<LocalDateTime> parseLocal(String cell, DateOrder order) {
     String text = DateVocabulary.normalize(cell);
-    MatchResult clock =
-        CLOCK.matcher(text).results().reduce((earlier, later) -> later).orElse(null);
+    MatchResult clock = CLOCK.matcher(text).results().reduce((_, later) -> later).orElse(null);
     if (clock == null) {
       return Optional.empty();
     }
@@ -161,7 +160,7 @@ public record DateColumn(List<@Nullable Instant> times, Set<Integer> unreadableI
     int seconds = clock.group(3) == null ? 0 : Integer.parseInt(clock.group(3));
     try {
       return Optional.of(date.get().atTime(hours, Integer.parseInt(clock.group(2)), seconds));
-    } catch (DateTimeException e) {
+    } catch (DateTimeException _) {
       return Optional.empty();
     }
   }
@@ -179,7 +178,7 @@ public record DateColumn(List<@Nullable Instant> times, Set<Integer> unreadableI
       int year = last < 100 ? 2000 + last : last;
       return Optional.of(
           startsWithMonth ? LocalDate.of(year, first, second) : LocalDate.of(year, second, first));
-    } catch (DateTimeException e) {
+    } catch (DateTimeException _) {
       return Optional.empty();
     }
   }

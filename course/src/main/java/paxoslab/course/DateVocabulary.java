@@ -111,9 +111,10 @@ record DateVocabulary(
     List<String> days = DAY.matcher(rest).results().map(day -> day.group()).toList();
     try {
       return days.size() == 1
-          ? Optional.of(LocalDate.of(Integer.parseInt(year), month, Integer.parseInt(days.get(0))))
+          ? Optional.of(
+              LocalDate.of(Integer.parseInt(year), month, Integer.parseInt(days.getFirst())))
           : Optional.empty();
-    } catch (DateTimeException e) {
+    } catch (DateTimeException _) {
       return Optional.empty();
     }
   }

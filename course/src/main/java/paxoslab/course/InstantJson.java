@@ -13,11 +13,10 @@ public final class InstantJson {
       new GsonBuilder()
           .registerTypeAdapter(
               Instant.class,
-              (JsonSerializer<Instant>) (time, type, context) -> new JsonPrimitive(time.toString()))
+              (JsonSerializer<Instant>) (time, _, _) -> new JsonPrimitive(time.toString()))
           .registerTypeAdapter(
               Instant.class,
-              (JsonDeserializer<Instant>)
-                  (json, type, context) -> Instant.parse(json.getAsString()))
+              (JsonDeserializer<Instant>) (json, _, _) -> Instant.parse(json.getAsString()))
           .create();
 
   private InstantJson() {}

@@ -99,7 +99,7 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
     return rows.stream()
         .map(Row::cells)
         .allMatch(cells ->
-            cells.size() == rows.get(0).cells.size()
+            cells.size() == rows.getFirst().cells.size()
                 && cells.stream().skip(header.size()).allMatch(String::isEmpty)
                 && cells.stream().noneMatch(cell -> cell.startsWith(" ")));
   }
@@ -135,7 +135,7 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
       throw new CourseException(file + ": " + problem);
     }
     return new RosterTable(
-        file, rowsFromHeader.get(0).cells, rowsFromHeader.subList(1, rowsFromHeader.size()));
+        file, rowsFromHeader.getFirst().cells, rowsFromHeader.subList(1, rowsFromHeader.size()));
   }
 
   private static String decode(String file, byte[] bytes) {
@@ -147,7 +147,7 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
         throw new CourseException(problem);
       }
       return text;
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       throw new CourseException(problem);
     }
   }
@@ -156,7 +156,7 @@ public record RosterTable(String file, List<String> header, List<Row> rows) {
   private RosterTable rectangular() {
     List<String> names = new ArrayList<>(header);
     names.replaceAll(String::strip);
-    while (names.get(names.size() - 1).isEmpty()) {
+    while (names.getLast().isEmpty()) {
       // Spreadsheets write trailing separators for empty columns.
       names.remove(names.size() - 1);
     }

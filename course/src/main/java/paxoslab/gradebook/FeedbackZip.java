@@ -72,7 +72,7 @@ public final class FeedbackZip {
     Map<String, List<Grade>> byAttachment =
         grades.stream().collect(Collectors.groupingBy(grade -> grade.student().canvasAttachment()));
     for (List<Grade> members : byAttachment.values()) {
-      Student first = members.get(0).student();
+      Student first = members.getFirst().student();
       lacksPage |= !first.replyTo().isEmpty() && !canShareAPage(members);
       if (!first.replyTo().isEmpty() && canShareAPage(members)) {
         boolean isGroup = members.size() > 1 || isShared.test(first);

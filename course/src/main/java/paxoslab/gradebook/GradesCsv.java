@@ -76,7 +76,7 @@ record GradesCsv(CourseRubric rubric) {
     String column =
         grades.stream()
             .flatMap(grade -> Stream.ofNullable(grade.result().graded()))
-            .filter(lab -> rubric.isAssignmentShared())
+            .filter(_ -> rubric.isAssignmentShared())
             .map(GradedPart::part)
             .findFirst()
             .orElse(rubric.assignment());

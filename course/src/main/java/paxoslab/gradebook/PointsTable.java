@@ -42,7 +42,7 @@ final class PointsTable {
    * @param sumLabel the label of the sum
    */
   String render(List<Grade> members, String sumLabel) {
-    GradeResult result = members.get(0).result();
+    GradeResult result = members.getFirst().result();
     int testCount = result.testCount();
     addRow("", testCount == 1 ? "The test" : "All " + testCount + " tests", result.points());
     int number = 1;
@@ -55,14 +55,15 @@ final class PointsTable {
       int points = notRun.stream().mapToInt(PartResult::points).sum();
       addRow("", Phrases.count(testsNotRun, "test") + " not run", minus(points));
     }
-    SafetyVerdict safety = members.get(0).safety();
+    SafetyVerdict safety = members.getFirst().safety();
     if (safety.cost() > 0) {
       addRow(
           "",
           HtmlTable.withSubtitle(
               GradeText.UNSAFE_LIMIT,
               "%d%% of %d is %d."
-                  .formatted(safety.share(), members.get(0).result().points(), safety.earned())),
+                  .formatted(
+                      safety.share(), members.getFirst().result().points(), safety.earned())),
           minus(safety.cost()));
     }
     boolean membersAgree =
@@ -72,7 +73,7 @@ final class PointsTable {
                 .count()
             == 1;
     if (membersAgree) {
-      addSumRows(members.get(0), sumLabel);
+      addSumRows(members.getFirst(), sumLabel);
     } else {
       members.forEach(member -> addSumRows(member, GradeHtml.escape(member.student().name())));
     }

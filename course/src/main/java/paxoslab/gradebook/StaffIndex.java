@@ -180,9 +180,7 @@ record StaffIndex(CourseRubric rubric, List<Grade> studentGrades, List<Grade> gr
       for (PartResult part : grade.result().parts()) {
         PartFailure failure = part.failure();
         if (failure != null) {
-          violatorsByRule
-              .computeIfAbsent(failure.rule(), rule -> new TreeSet<>())
-              .add(grade.name());
+          violatorsByRule.computeIfAbsent(failure.rule(), _ -> new TreeSet<>()).add(grade.name());
           descriptions.put(failure.rule(), failure.sentence());
           if (failure.attested()) {
             attested.add(failure.rule());

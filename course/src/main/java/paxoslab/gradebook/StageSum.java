@@ -180,7 +180,7 @@ public record StageSum(
   private static BigDecimal parseNumber(String cell, Path file, RosterTable.Row row) {
     try {
       return new BigDecimal(cell.replace(',', '.'));
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw new CourseException("%s:%d: '%s' is not a number".formatted(file, row.line(), cell));
     }
   }

@@ -52,13 +52,13 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
         members.stream().anyMatch(member -> member.daysLate() > 0 || !member.changes().isEmpty());
     // Each member may have their own copy of the result.
     List<Grade> team =
-        members.stream().map(member -> members.get(0).withStudent(member.student())).toList();
+        members.stream().map(member -> members.getFirst().withStudent(member.student())).toList();
     return isPersonal ? renderTestsOnly(team) : render(team);
   }
 
   /** Renders what a team has in common, without anybody's late days or manual changes. */
   String renderTestsOnly(List<Grade> members) throws IOException {
-    Grade team = Grade.bySubmission(members).get(0);
+    Grade team = Grade.bySubmission(members).getFirst();
     Grade tests =
         Grade.of(
             team.result(),
@@ -76,13 +76,13 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
       throws IOException {
     List<Grade> visibleGrades =
         members.stream().map(member -> audience.visibleGrade(member, rubric)).toList();
-    Grade teamGrade = Grade.bySubmission(visibleGrades).get(0);
+    Grade teamGrade = Grade.bySubmission(visibleGrades).getFirst();
     GradeResult result = teamGrade.result();
     boolean anyTestRan = result.parts().stream().anyMatch(PartResult::wasRun);
     boolean isExcused = members.stream().allMatch(Grade::isExcused);
     String main =
         notice
-            + hiddenResultsNotice(members.get(0), result)
+            + hiddenResultsNotice(members.getFirst(), result)
             + statusReason(result)
             + (isExcused ? excuseReasons(members) : pointsSection(result, visibleGrades, sumLabel))
             + (anyTestRan ? topicBars(result) : "")
@@ -132,7 +132,7 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
    * The plain text below the score: the outcome, and the late penalty if all members have the same.
    */
   private static String summary(List<Grade> members) {
-    Grade grade = members.get(0);
+    Grade grade = members.getFirst();
     String headline =
         switch (grade.result().status()) {
           case NEEDS_A_LOOK ->
@@ -262,11 +262,11 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     HtmlTable table = new HtmlTable(/* cssClass= */ "bars topics");
     result
         .byTopic()
-        .forEach((topic, parts) -> {
+        .forEach((_, parts) -> {
           int earned = earned(parts);
           int points = points(parts);
           table.addRow(
-              GradeHtml.escape(parts.get(0).topicTitle()),
+              GradeHtml.escape(parts.getFirst().topicTitle()),
               HtmlTable.bar(earned, points),
               earned + " of " + points);
         });
@@ -279,8 +279,9 @@ record StudentPage(CourseRubric rubric, Audience audience, ResultFolder results)
     HtmlTable table = new HtmlTable(/* cssClass= */ "lessons");
     result
         .byTopic()
-        .forEach((topic, parts) -> {
-          table.addGroupHeading(parts.get(0).topicTitle(), earned(parts) + " / " + points(parts));
+        .forEach((_, parts) -> {
+          table.addGroupHeading(
+              parts.getFirst().topicTitle(), earned(parts) + " / " + points(parts));
           parts.forEach(part -> addTestRow(table, result, part));
         });
     String rerunCommand = GradeText.rerunCommand(audience.staff(), "ID", "SEED");

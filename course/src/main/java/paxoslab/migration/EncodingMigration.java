@@ -71,7 +71,7 @@ final class EncodingMigration {
     try {
       TextDecoder.decodeStrictly(bytes);
       return true;
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       return false;
     }
   }

@@ -96,7 +96,8 @@ final class FactsMigration {
     if (active.stream().allMatch(version -> lastTime(version).isPresent())) {
       active.sort(Comparator.comparing(version -> lastTime(version).orElseThrow()));
     }
-    String firstUpload = !active.isEmpty() && counts(active.get(0)) ? upload(active.get(0)) : "";
+    String firstUpload =
+        !active.isEmpty() && counts(active.getFirst()) ? upload(active.getFirst()) : "";
     List<Date> applying =
         stated.stream()
             .filter(due -> !due.has("onlyFor") || textIn(due, "onlyFor").equals(firstUpload))
@@ -115,7 +116,7 @@ final class FactsMigration {
         .filter(due -> due.isExtension || due.unreadable != null)
         .forEach(due -> add(deadlines, person, "PLATFORM", due));
     if (applying.stream().anyMatch(due -> !due.isExtension && due.instant != null)) {
-      add(deadlines, person, "CORRECTION", applying.get(applying.size() - 1));
+      add(deadlines, person, "CORRECTION", applying.getLast());
     }
   }
 
@@ -174,7 +175,7 @@ final class FactsMigration {
     } else if (times.isEmpty()) {
       replaced.stream()
           .flatMap(version -> lastTime(version).stream())
-          .reduce((older, newer) -> newer)
+          .reduce((_, newer) -> newer)
           .ifPresent(time -> times.add(time("PLATFORM", time.toString(), "")));
     }
 
@@ -188,7 +189,7 @@ final class FactsMigration {
         counting.get("statedFreeDays") instanceof JsonObject tables && tables.size() > 1;
     oldestFirst.stream()
         .filter(version -> version.has("freeDays"))
-        .reduce((older, newer) -> newer)
+        .reduce((_, newer) -> newer)
         .ifPresent(version ->
             add(freeDays, person, isCorrected ? "CORRECTION" : "ROSTER", version.get("freeDays")));
   }
@@ -222,7 +223,7 @@ final class FactsMigration {
 
     JsonArray times = new JsonArray();
     if (effective != null) {
-      boolean isOriginal = textIn(effective, "time").equals(textIn(stated.get(0), "time"));
+      boolean isOriginal = textIn(effective, "time").equals(textIn(stated.getFirst(), "time"));
       for (JsonObject statement : stated) {
         if (statement.has("time") && !statement.equals(effective)) {
           times.add(time("PLATFORM", textIn(statement, "time"), ""));
@@ -260,7 +261,7 @@ final class FactsMigration {
 
   private static Optional<Instant> lastTime(JsonObject version) {
     return objectsIn(version.get("times")).stream()
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(statement -> textIn(statement.getAsJsonObject("value"), "instant"))
         .filter(time -> !time.isEmpty())
         .map(Instant::parse);

@@ -110,7 +110,7 @@ record PeopleMigration(CoursePeople people, Set<String> namesInDownloads) {
       List<Student> rows = withoutRepeatedNames(roster.students(result));
       boolean needsRematch =
           rows.size() == 1
-              ? fromName.isFromMoodle() && rows.get(0).idNumber().equals(fromName.idNumber())
+              ? fromName.isFromMoodle() && rows.getFirst().idNumber().equals(fromName.idNumber())
               : !roster.students(result).isEmpty()
                   && rows.stream()
                       .allMatch(row -> PersonName.areAlike(row.name(), fromName.name()));

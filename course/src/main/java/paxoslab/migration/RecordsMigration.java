@@ -93,7 +93,7 @@ final class RecordsMigration {
       }
       origins
           .asMap()
-          .computeIfAbsent(textIn(submission, "name"), name -> new JsonObject())
+          .computeIfAbsent(textIn(submission, "name"), _ -> new JsonObject())
           .getAsJsonObject()
           .addProperty("isExempt", true);
     }
@@ -185,7 +185,7 @@ final class RecordsMigration {
       return Files.isRegularFile(file)
           ? JsonParser.parseString(Files.readString(file))
           : JsonNull.INSTANCE;
-    } catch (JsonParseException | CharacterCodingException e) {
+    } catch (JsonParseException | CharacterCodingException _) {
       return JsonNull.INSTANCE;
     }
   }

@@ -67,7 +67,7 @@ final class RubricMigration {
     try {
       course = JsonFile.readObject(file.toString(), CourseRubric.readText(file));
       labs.addAll(CourseLabs.read(file).weights().keySet());
-    } catch (CourseException | IllegalArgumentException e) {
+    } catch (CourseException | IllegalArgumentException _) {
       return new RubricMigration(new JsonObject(), project, isWanted);
     }
     RubricMigration migration = new RubricMigration(course, project, isWanted);

@@ -44,12 +44,12 @@ public record Course(
 
   /** True if each lab has a subfolder, and the top folder has the total. */
   public boolean hasTotal() {
-    return !labs.get(0).isGradedAlone();
+    return !labs.getFirst().isGradedAlone();
   }
 
   /** The rubric and options that earlier commands saved in the top folder. */
   public SavedGradingInputs savedInputs() {
-    return hasTotal() ? new SavedGradingInputs(results) : labs.get(0).savedInputs();
+    return hasTotal() ? new SavedGradingInputs(results) : labs.getFirst().savedInputs();
   }
 
   /** Each lab's rubric by its key, in course order. */
@@ -81,7 +81,7 @@ public record Course(
     return labs.stream()
         .filter(lab -> lab.detector().isBegunIn(submission))
         .map(CourseLab::name)
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   /** Determines which labs each submission must be graded for. */

@@ -121,7 +121,7 @@ public record CourseLab(
     CourseRubric oldRubric;
     try {
       oldRubric = file.isPresent() ? options.readRubric(file.get()) : CourseRubric.DEFAULT;
-    } catch (CourseException e) {
+    } catch (CourseException _) {
       // The old rubric names something that no longer exists, so more than points has changed.
       oldRubric = rubric;
     }

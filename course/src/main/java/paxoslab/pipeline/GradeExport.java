@@ -187,19 +187,19 @@ public record GradeExport(Set<ExportFormat> formats, boolean publish, List<Path>
     sheets.forEach((lab, ofLab) ->
         ofLab
             .excusedPeople(people)
-            .forEach(person -> excuses.computeIfAbsent(person, key -> new HashSet<>()).add(lab)));
+            .forEach(person -> excuses.computeIfAbsent(person, _ -> new HashSet<>()).add(lab)));
     Map<Integer, Map<String, Grade>> byPerson = new LinkedHashMap<>();
     Map<Integer, List<Hold>> holds = new HashMap<>();
     for (LabGrades lab : labs) {
       for (Student student : lab.outcome().heldWithoutGrade()) {
-        byPerson.computeIfAbsent(student.person(), person -> new HashMap<>());
+        byPerson.computeIfAbsent(student.person(), _ -> new HashMap<>());
         if (!excuses.getOrDefault(student.person(), Set.of()).contains(lab.lab().key())) {
           holds.put(student.person(), student.holds());
         }
       }
       for (Grade grade : lab.grades()) {
         byPerson
-            .computeIfAbsent(grade.student().person(), person -> new HashMap<>())
+            .computeIfAbsent(grade.student().person(), _ -> new HashMap<>())
             .put(lab.lab().key(), grade);
       }
     }

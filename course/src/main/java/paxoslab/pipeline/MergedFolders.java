@@ -67,7 +67,7 @@ public final class MergedFolders {
           ? new CourseException(
               "no submissions; name some, or their directory with --in (%s has no results yet)"
                   .formatted(course.results().root()))
-          : noResultsError(folders.get(0));
+          : noResultsError(folders.getFirst());
     }
   }
 
@@ -81,7 +81,7 @@ public final class MergedFolders {
                 .formatted(labFolder.resultFile(name), name));
       }
       if (isBackup) {
-        backups.computeIfAbsent(lab.key(), key -> new ArrayList<>()).add(folder);
+        backups.computeIfAbsent(lab.key(), _ -> new ArrayList<>()).add(folder);
         return;
       }
     }

@@ -229,7 +229,7 @@ public final class PartMerge {
       CourseLab lab = results.lab;
       List<GradeResult> existing =
           existingByLab.computeIfAbsent(
-              lab.key(), key -> new ArrayList<>(pipeline.contents.store(lab).currentResults()));
+              lab.key(), _ -> new ArrayList<>(pipeline.contents.store(lab).currentResults()));
       GradeResult sample = results.sample;
       if (sample != null) {
         lab.results()

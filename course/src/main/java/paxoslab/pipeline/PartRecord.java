@@ -84,7 +84,7 @@ public record PartRecord(
               .mapToObj(i -> i + "/" + whole.rosters().get(i).getFileName())
               .toList();
     }
-    String lab = course.hasTotal() ? "" : course.labs().get(0).name();
+    String lab = course.hasTotal() ? "" : course.labs().getFirst().name();
     return new PartRecord(
         VERSION,
         lab,

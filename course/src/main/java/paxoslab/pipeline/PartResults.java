@@ -80,7 +80,7 @@ final class PartResults {
     if (!results.isEmpty()) {
       Repricing repricing = lab.repricing(lab.folderIn(part.topFolder));
       if (repricing.isNeeded()) {
-        results.replaceAll((version, stored) -> stored.repriced(repricing));
+        results.replaceAll((_, stored) -> stored.repriced(repricing));
       }
     }
     return results;

@@ -80,9 +80,7 @@ final class ResultStore {
         .reconcile(
             folder.names(),
             results,
-            facts.people.savedFacts().isEmpty()
-                ? ScoreHistory.open(folder)::wasFinal
-                : name -> false);
+            facts.people.savedFacts().isEmpty() ? ScoreHistory.open(folder)::wasFinal : _ -> false);
   }
 
   List<GradeResult> currentResults() {

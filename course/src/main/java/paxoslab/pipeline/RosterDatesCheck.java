@@ -80,7 +80,7 @@ record RosterDatesCheck(CourseZone zone) {
   /** Programs write their times in UTC, which can't be an offset from the wrong season. */
   private void requireOffsetOfZone(String cell, String location) {
     DateColumn.parseWithOffset(cell)
-        .filter(due -> !cell.toUpperCase(Locale.ROOT).endsWith("Z"))
+        .filter(_ -> !cell.toUpperCase(Locale.ROOT).endsWith("Z"))
         .flatMap(zone::describeContradiction)
         .ifPresent(problem -> {
           throw new CourseException(location + ", but " + problem);

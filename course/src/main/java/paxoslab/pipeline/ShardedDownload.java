@@ -52,7 +52,7 @@ record ShardedDownload(List<Part> parts) {
             .thenComparing(part -> part.folder.root()));
     Map<List<InspectedSubmission>, List<Part>> byFiles = new LinkedHashMap<>();
     for (Part part : newestFirst) {
-      byFiles.computeIfAbsent(part.record.submissions(), files -> new ArrayList<>()).add(part);
+      byFiles.computeIfAbsent(part.record.submissions(), _ -> new ArrayList<>()).add(part);
     }
     List<ShardedDownload> downloads = new ArrayList<>();
     for (List<Part> sameFiles : byFiles.values()) {
@@ -79,7 +79,7 @@ record ShardedDownload(List<Part> parts) {
 
   /** The shard with the newest list of submissions. */
   private Part newest() {
-    return parts.get(0);
+    return parts.getFirst();
   }
 
   /** The number of shards into which the grading was split. */
@@ -212,7 +212,7 @@ record ShardedDownload(List<Part> parts) {
       } else if (!rosters.isEmpty() && !contents(first).equals(contents(rosters))) {
         throw new CourseException(
             "%s and %s differ; name those that count with --roster"
-                .formatted(first.get(0), rosters.get(0)));
+                .formatted(first.getFirst(), rosters.getFirst()));
       }
     }
     return first;

@@ -104,7 +104,7 @@ public record SubmittedFiles(
         String others = names.size() == 1 ? "" : " and %d more".formatted(names.size() - 1);
         pipeline.listener.note(
             "Part %s is not graded, but was submitted by %s%s."
-                .formatted(part.name(), names.get(0), others));
+                .formatted(part.name(), names.getFirst(), others));
         pipeline.listener.note(
             "  To grade it, run this command with --lab %s and another --out."
                 .formatted(part.name()));
@@ -123,7 +123,7 @@ public record SubmittedFiles(
     PipelineListener listener = pipeline.listener;
     List<String> mainClasses =
         LabAssignment.labsAmong(course.labs().stream().map(CourseLab::assignment).toList()).stream()
-            .map(lab -> lab.kit().roles().get(0).simpleName())
+            .map(lab -> lab.kit().roles().getFirst().simpleName())
             .toList();
     CanvasUploaders uploaders = canvasUploaders(pipeline);
     List<Path> allPaths = new ArrayList<>(paths);
@@ -163,7 +163,7 @@ public record SubmittedFiles(
           .handedIn
           .originalOf(submission)
           .ifPresent(
-              digest -> origins.computeIfPresent(name, (key, origin) -> origin.asRepairOf(digest)));
+              digest -> origins.computeIfPresent(name, (_, origin) -> origin.asRepairOf(digest)));
     }
     return found;
   }

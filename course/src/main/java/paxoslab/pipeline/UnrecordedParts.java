@@ -121,7 +121,7 @@ record UnrecordedParts(List<FolderContents> parts) {
                 "%s and another part have different versions of %s; merge them one at a time, the older first"
                     .formatted(part.topFolder.root(), submission.name()));
           }
-          inPart.computeIfAbsent(key, absent -> new HashSet<>()).add(submission.digest());
+          inPart.computeIfAbsent(key, _ -> new HashSet<>()).add(submission.digest());
         }
       }
       digestsByLabAndName.putAll(inPart);

@@ -92,7 +92,7 @@ record UploadGuard(WrittenGrades written, CoursePeople people, Set<Integer> conf
   private static String difference(Worksheet sheet, Cell cell, Grade grade) {
     BigDecimal maxPoints = BigDecimal.valueOf(grade.result().points());
     return Worksheet.number(cell.grade)
-        .filter(number -> sheet.maximum().signum() > 0)
+        .filter(_ -> sheet.maximum().signum() > 0)
         .map(number -> number.multiply(maxPoints).divide(sheet.maximum(), 2, RoundingMode.HALF_UP))
         .map(score ->
             "; the difference is %s test points"

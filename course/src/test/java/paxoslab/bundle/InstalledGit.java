@@ -12,7 +12,7 @@ public final class InstalledGit {
   static boolean works() throws InterruptedException {
     try {
       return new ProcessBuilder("git", "--version").start().waitFor() == 0;
-    } catch (IOException notInstalled) {
+    } catch (IOException _) {
       return false;
     }
   }

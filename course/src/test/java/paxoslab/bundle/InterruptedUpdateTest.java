@@ -50,7 +50,7 @@ class InterruptedUpdateTest {
     Map<String, String> after = texts(tree);
 
     assertThat(stops).hasSizeGreaterThan(20);
-    assertThat(plan(2, stops.get(stops.size() - 1)).isEmpty()).isTrue();
+    assertThat(plan(2, stops.getLast()).isEmpty()).isTrue();
     for (Path stop : stops.subList(0, stops.size() - 1)) {
       TreeUpdate next = plan(2, stop);
       next.apply();

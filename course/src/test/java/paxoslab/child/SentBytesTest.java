@@ -79,7 +79,7 @@ class SentBytesTest {
         RunOptions.seeds(Map.of(lesson.id(), SEEDS.seedsFor(lesson.id(), lesson.seeds())));
     try (CarrierPool pool = new CarrierPool();
         ChildHosts hosts = new ChildHosts(solution, jail, ChildLimits.DEFAULT)) {
-      GradedHosts graded = new GradedHosts(hosts, (any, seed) -> OptionalInt.empty(), hosts);
+      GradedHosts graded = new GradedHosts(hosts, (_, _) -> OptionalInt.empty(), hosts);
       return new LessonRunner(solution, pool, graded).run(lesson, options);
     }
   }

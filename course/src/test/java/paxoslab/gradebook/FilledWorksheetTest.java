@@ -32,7 +32,7 @@ class FilledWorksheetTest {
   }
 
   private static List<String> filled(Worksheet sheet) {
-    byte[] bytes = FilledWorksheet.of(sheet, List.of(GRADE), grade -> "Well done").bytes();
+    byte[] bytes = FilledWorksheet.of(sheet, List.of(GRADE), _ -> "Well done").bytes();
     return new String(bytes, StandardCharsets.UTF_8).lines().toList();
   }
 
@@ -96,7 +96,7 @@ class FilledWorksheetTest {
                 + "Last modified (submission),Last modified (grade)\n"
                 + "Participant 17,Ada,Submitted,,20.00,Yes,\"2 May 2026, 11:59 PM\",-\n");
 
-    byte[] bytes = FilledWorksheet.of(sheet, List.of(above), grade -> "").bytes();
+    byte[] bytes = FilledWorksheet.of(sheet, List.of(above), _ -> "").bytes();
 
     assertThat(new String(bytes, StandardCharsets.UTF_8)).contains("Ada,Submitted,20,20.00");
   }

@@ -62,7 +62,7 @@ class PagesOfGradesTest {
             rubric.closingTime(List.of()),
             List.of(),
             MoodleGroups.NONE,
-            student -> false)
+            _ -> false)
         .write(Set.of(ExportFormat.HTML), grades, Set.of());
   }
 
@@ -132,7 +132,7 @@ class PagesOfGradesTest {
             rubric.closingTime(List.of()),
             List.of(),
             MoodleGroups.NONE,
-            student -> false)
+            _ -> false)
         .write(Set.of(ExportFormat.HTML), grades, Set.of());
 
     for (String name : List.of(NAME, "zoe", "bob")) {
@@ -188,8 +188,7 @@ class PagesOfGradesTest {
             GradedSuite.lessons(),
             GradedSuite.lessons(),
             ProjectRoot.ofProcess());
-    new Gradebook(
-            results, rubric, before(), false, null, List.of(), MoodleGroups.NONE, student -> false)
+    new Gradebook(results, rubric, before(), false, null, List.of(), MoodleGroups.NONE, _ -> false)
         .write(
             Set.of(ExportFormat.HTML),
             List.of(Graded.grade(Graded.alike(NAME), rubric, null)),
@@ -308,8 +307,7 @@ class PagesOfGradesTest {
   void unverifiableViolationIsMarkedAsAttested() throws IOException {
     CourseRubric rubric = Graded.rubric(Hints.FULL);
     List<Grade> grades = List.of(Graded.grade(Graded.attested("eve"), rubric, null));
-    new Gradebook(
-            results, rubric, before(), false, null, List.of(), MoodleGroups.NONE, student -> false)
+    new Gradebook(results, rubric, before(), false, null, List.of(), MoodleGroups.NONE, _ -> false)
         .write(Set.of(ExportFormat.HTML), grades, Set.of());
 
     for (String page : List.of(page("students", "eve"), page("staff", "eve"))) {
@@ -344,8 +342,7 @@ class PagesOfGradesTest {
               .withDetails(Graded.DUE.plusSeconds(9), null, free, "", DateNotes.NONE);
       grades.add(Grade.of(Graded.result(NAME), student, rubric, List.of()));
     }
-    new Gradebook(
-            results, rubric, before(), true, null, List.of(), MoodleGroups.NONE, student -> false)
+    new Gradebook(results, rubric, before(), true, null, List.of(), MoodleGroups.NONE, _ -> false)
         .write(Set.of(ExportFormat.HTML), grades, Set.of());
 
     assertThat(page("students/" + NAME, "Free 0"))
@@ -396,8 +393,7 @@ class PagesOfGradesTest {
     Grade other = Graded.grade(Graded.attested("eve"), rubric, null);
     assertThat(Grade.median(List.of(some))).contains("5 of 20 points");
     assertThat(Grade.median(List.of(some, other))).contains("12.5 % of the possible points");
-    new Gradebook(
-            results, rubric, before(), false, null, List.of(), MoodleGroups.NONE, student -> false)
+    new Gradebook(results, rubric, before(), false, null, List.of(), MoodleGroups.NONE, _ -> false)
         .write(Set.of(ExportFormat.HTML), List.of(some, other), Set.of());
     assertThat(Files.readString(root.resolve("html/index.html")))
         .contains("median 12.5 % of the possible points");

@@ -224,7 +224,7 @@ class PlatformResultsTest {
   @Test
   void autolabsLastLineHasAScoreForEachProblem() {
     String text = forms.autolab(GRADE);
-    String last = text.lines().reduce((a, b) -> b).orElseThrow();
+    String last = text.lines().reduce((_, b) -> b).orElseThrow();
 
     assertThat(json(last).getAsJsonObject("scores"))
         .isEqualTo(json("{\"One proposer\": 2, \"Rivals\": 0}"));

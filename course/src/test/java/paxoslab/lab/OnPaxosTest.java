@@ -153,7 +153,7 @@ class OnPaxosTest {
           .allSatisfy(lesson ->
               assertThat(runner.run(lesson, new RunOptions(2, null, true)).firstFailure())
                   .isEmpty());
-      Trace trace = runner.run(lessons().get(0), 1).trace();
+      Trace trace = runner.run(lessons().getFirst(), 1).trace();
       assertThat(trace.header().groups()).containsExactly(new Header.Group("s", List.of(0, 1, 2)));
       Path file = root.resolve("run.jsonl");
       TraceWriter.write(file, trace);
@@ -207,7 +207,7 @@ class OnPaxosTest {
     Path stub = PROJECT.resolve(SolutionFinder.SKELETON_SOURCES).resolve("PaxosPeer.java");
     Files.copy(stub, student.resolve("PaxosPeer.java"), StandardCopyOption.REPLACE_EXISTING);
     try (CarrierPool pool = new CarrierPool()) {
-      SeedRun run = new LessonRunner(compiled(), pool).run(lessons().get(0), 1);
+      SeedRun run = new LessonRunner(compiled(), pool).run(lessons().getFirst(), 1);
       assertThat(run.failure().orElseThrow().text())
           .matches("not implemented yet: start \\(PaxosPeer.java:\\d+\\)");
     }
@@ -243,7 +243,7 @@ class OnPaxosTest {
     Solution onStaffs = lock.solution("skeleton", "reference", root);
     assertThat(onStaffs.name()).isEqualTo("skeleton on the peers of reference");
     try (CarrierPool pool = new CarrierPool()) {
-      SeedRun run = new LessonRunner(onStaffs, pool).run(lock.lessons().get(0), 1);
+      SeedRun run = new LessonRunner(onStaffs, pool).run(lock.lessons().getFirst(), 1);
       assertThat(run.failure()).isEmpty();
       assertThat(run.trace().events().toString())
           .contains("LockServer.java")
@@ -257,7 +257,7 @@ class OnPaxosTest {
     Files.writeString(root.resolve("course.json"), course.formatted("lock"));
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(lock.solution("skeleton", root), pool);
-      assertThat(runner.run(lock.lessons().get(0), 1).failure()).isEmpty();
+      assertThat(runner.run(lock.lessons().getFirst(), 1).failure()).isEmpty();
     }
   }
 

@@ -68,11 +68,11 @@ final class ChildChannel {
   }
 
   void sendHello() throws IOException {
-    reply(Frame.HELLO, 0, body -> {});
+    reply(Frame.HELLO, 0, _ -> {});
   }
 
   void sendDone(long token) throws IOException {
-    reply(Frame.DONE, token, body -> {});
+    reply(Frame.DONE, token, _ -> {});
   }
 
   void sendRunEnded(long token, long work) throws IOException {
@@ -83,7 +83,7 @@ final class ChildChannel {
       throws IOException {
     try {
       reply(Frame.EFFECTS, token, body -> writeTurns(body, batch, effects));
-    } catch (FrameWriter.TooLongException e) {
+    } catch (FrameWriter.TooLongException _) {
       String text = "more than " + (maxFrameBytes >> 20) + " MB in messages while no time passed";
       Effect fault = new Effect.Fault(HostRules.BUSY_LOOP, text, null, List.of());
       reply(Frame.EFFECTS, token, body -> writeTurns(body, batch, List.of(fault)));
@@ -93,7 +93,7 @@ final class ChildChannel {
   void sendClasses(long token, Map<String, byte[]> classes) throws IOException {
     try {
       reply(Frame.COMPILED, token, body -> HostCodecs.CLASSES.write(body.bool(true), classes));
-    } catch (FrameWriter.TooLongException e) {
+    } catch (FrameWriter.TooLongException _) {
       sendCompileError(token, "compiles to more than " + (maxFrameBytes >> 20) + " MB of classes");
     }
   }

@@ -85,7 +85,7 @@ public final class ChildHosts implements HostFactory {
               .list(nodes.names(), FrameWriter::text)
               .list(nodes.clients(), FrameWriter::text)
               .list(seeds, FrameWriter::i64));
-    } catch (LostChildException e) {
+    } catch (LostChildException _) {
       // The first stimulus finds the child lost, and reports the reason.
     }
     Queue<List<Effect>> turnsAhead = new ArrayDeque<>();
@@ -109,7 +109,7 @@ public final class ChildHosts implements HostFactory {
     loaded = variant;
     try {
       running.command(Frame.LOAD, body -> HostCodecs.SOLUTION.write(body, variant));
-    } catch (LostChildException e) {
+    } catch (LostChildException _) {
       // The first stimulus finds the child lost, and reports the reason.
     }
   }
@@ -128,7 +128,7 @@ public final class ChildHosts implements HostFactory {
     endChild();
     try {
       Runtime.getRuntime().removeShutdownHook(shutdownHook);
-    } catch (IllegalStateException shuttingDown) {
+    } catch (IllegalStateException _) {
       // Then the hook has run, or will.
     }
   }

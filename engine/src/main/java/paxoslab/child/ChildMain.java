@@ -38,7 +38,7 @@ public final class ChildMain {
       CarrierPool.startScheduler();
       channel.sendHello();
       serve(channel);
-    } catch (EOFException parentIsGone) {
+    } catch (EOFException _) {
       status = 0;
     } catch (Throwable t) {
       status = exitStatus(t);

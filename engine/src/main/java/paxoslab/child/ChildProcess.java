@@ -163,8 +163,8 @@ final class ChildProcess implements AutoCloseable {
     try {
       // The amount only limits the effort spent on explaining failures, so a lie gains no points.
       return Math.min(
-          request(Frame.CLOSE, body -> {}, Frame.DONE, FrameReader::i64), WorkMeter.LOST_RUN);
-    } catch (LostChildException e) {
+          request(Frame.CLOSE, _ -> {}, Frame.DONE, FrameReader::i64), WorkMeter.LOST_RUN);
+    } catch (LostChildException _) {
       // The verdict is known, and the next run gets a new child.
       return WorkMeter.LOST_RUN;
     }
@@ -193,7 +193,7 @@ final class ChildProcess implements AutoCloseable {
     pendingExchange = ++exchangeCount;
     try {
       writer.writeTo(out);
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The child has closed the pipe; reading the reply reveals why.
     }
     FrameReader reply = receive(replyKind);
@@ -224,7 +224,7 @@ final class ChildProcess implements AutoCloseable {
       return reply;
     } catch (BrokenFrameException e) {
       throw abandonForProtocolError(String.valueOf(e.getMessage()));
-    } catch (EOFException e) {
+    } catch (EOFException _) {
       String cause = Optional.ofNullable(timeoutReason).orElseGet(this::awaitAndDescribeExit);
       LostChildException ended = abandon(name + " " + cause);
       if (!process.isAlive() && process.exitValue() == ChildMain.THREAD_REFUSED) {
@@ -255,7 +255,7 @@ final class ChildProcess implements AutoCloseable {
       if (!process.waitFor(5, TimeUnit.SECONDS)) {
         return "closed its pipe and keeps running";
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return "was given up, as the grader was interrupted";
     }
@@ -280,7 +280,7 @@ final class ChildProcess implements AutoCloseable {
     try {
       byte[] output = process.getErrorStream().readNBytes(MAX_ERROR_BYTES);
       return new String(output, StandardCharsets.UTF_8).strip().replaceAll("\\s*\\R\\s*", "; ");
-    } catch (IOException e) {
+    } catch (IOException _) {
       return "";
     }
   }

@@ -106,7 +106,7 @@ final class ChildRun implements Conductor {
     batch = null;
     try {
       channel.sendEffects(
-          token, running, disks.computeIfAbsent(host, node -> new DiskPatches()).pack(effects));
+          token, running, disks.computeIfAbsent(host, _ -> new DiskPatches()).pack(effects));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

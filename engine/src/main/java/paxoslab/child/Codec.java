@@ -73,9 +73,9 @@ public final class Codec<T> {
   public static <T> Codec<T> oneOf(T... values) {
     List<T> choices = List.of(values);
     return new Codec<>(
-        choices.get(0).getClass(),
+        choices.getFirst().getClass(),
         (out, value) -> out.u8(choices.indexOf(value)),
-        in -> in.oneOf(choices, choices.get(0).getClass().getSimpleName()));
+        in -> in.oneOf(choices, choices.getFirst().getClass().getSimpleName()));
   }
 
   @SuppressWarnings("NullAway") // NullAway doesn't accept a nullable T here.

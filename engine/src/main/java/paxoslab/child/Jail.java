@@ -112,7 +112,7 @@ public final class Jail {
   public static boolean isRoot() {
     try {
       return Integer.valueOf(0).equals(Files.getAttribute(Path.of("/proc/self"), "unix:uid"));
-    } catch (IOException | UnsupportedOperationException e) {
+    } catch (IOException | UnsupportedOperationException _) {
       // No Linux: then there is no setpriv either.
       return false;
     }
@@ -183,7 +183,7 @@ public final class Jail {
   private static boolean isEnabled(Path kernelSetting) {
     try {
       return Files.readString(kernelSetting).strip().equals("1");
-    } catch (IOException e) {
+    } catch (IOException _) {
       // This kernel has no such setting.
       return false;
     }
@@ -315,7 +315,7 @@ public final class Jail {
   private static Optional<Path> realPath(Path link) {
     try {
       return Optional.of(link.toRealPath());
-    } catch (IOException dangling) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

@@ -121,7 +121,7 @@ public record SandboxPolicy(Path root, boolean isWaived) {
   private static boolean isInside(String path, Path folder) {
     try {
       return Path.of(path).toRealPath().startsWith(folder.toRealPath());
-    } catch (IOException | InvalidPathException missing) {
+    } catch (IOException | InvalidPathException _) {
       return false;
     }
   }

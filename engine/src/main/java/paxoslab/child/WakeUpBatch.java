@@ -45,7 +45,7 @@ final class WakeUpBatch {
       return false;
     }
     WakeUp ended = pending.remove().wakeUp;
-    Effect.SetTimer sleep = (Effect.SetTimer) effects.get(0);
+    Effect.SetTimer sleep = (Effect.SetTimer) effects.getFirst();
     if (sleep.micros() < plan.endMicros() - ended.micros()) {
       WakeUp next = new WakeUp(ended.node(), sleep.timer(), ended.micros() + sleep.micros());
       pending.add(new Entry(next, nextOrder++));

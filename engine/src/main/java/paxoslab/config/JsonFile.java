@@ -359,7 +359,7 @@ public final class JsonFile {
             try {
               int number = new BigDecimal(text).intValueExact();
               return Optional.of(number).filter(candidate -> candidate >= min && candidate <= max);
-            } catch (ArithmeticException | NumberFormatException e) {
+            } catch (ArithmeticException | NumberFormatException _) {
               return Optional.empty();
             }
           });

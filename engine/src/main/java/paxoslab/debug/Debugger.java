@@ -128,8 +128,7 @@ public final class Debugger {
             && !failure.origin().proved()
             && run.event(eventOfLine).orElse(null) instanceof TraceEvent.Result;
     int event = outdated ? failure.at() : eventOfLine;
-    return OptionalInt.of(
-        event == TraceEvent.NONE ? trace.events().get(trace.events().size() - 1).id() : event);
+    return OptionalInt.of(event == TraceEvent.NONE ? trace.events().getLast().id() : event);
   }
 
   /**
@@ -150,7 +149,7 @@ public final class Debugger {
   public Optional<Place> failingLine() {
     return trace
         .failure()
-        .filter(failure -> debuggee.hints() != Hints.NONE && !debuggee.changed())
+        .filter(_ -> debuggee.hints() != Hints.NONE && !debuggee.changed())
         .flatMap(failure -> Place.of(failure.line()))
         .filter(place -> sources.containsKey(place.file()));
   }
@@ -224,7 +223,7 @@ public final class Debugger {
     if (!solution.refusals().isEmpty()) {
       throw new DebugException(
           DebugNotice.Kind.NOT_COMPILED,
-          "The solution has forbidden code: " + solution.refusals().get(0));
+          "The solution has forbidden code: " + solution.refusals().getFirst());
     }
     ReplayedStimuli.Listener stimuli = new ReplayedStimuli.Listener();
     Trace replayedTrace;
@@ -293,7 +292,7 @@ public final class Debugger {
       int node, ReplayedRun run, List<ReplayedStimuli.Received> runStimuli) throws DebugException {
     List<ReplayedStimuli.Received> stimuli = new ArrayList<>(runStimuli);
     if (!runStimuli.isEmpty() && failedTwinCheck(node)) {
-      stimuli.add(runStimuli.get(runStimuli.size() - 1).followingTwinCheck());
+      stimuli.add(runStimuli.getLast().followingTwinCheck());
     }
     NodeList nodes = nodes();
     NodeInput input =

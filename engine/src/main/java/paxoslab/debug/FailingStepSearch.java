@@ -117,7 +117,7 @@ final class FailingStepSearch {
         ? last
         : debugger.record(node).executions(place).stream()
             .filter(line -> line.event() >= 0)
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .map(line -> new Position(node, line.event(), /* line= */ null));
   }
 
@@ -188,7 +188,7 @@ final class FailingStepSearch {
     // A recording that ends early gives the reason in its first notice.
     boolean nodeIsScripted =
         !recording.covers(position.event())
-            && recording.notices().get(0).kind() == DebugNotice.Kind.NO_CODE;
+            && recording.notices().getFirst().kind() == DebugNotice.Kind.NO_CODE;
     if (!nodeIsScripted) {
       return position;
     }
@@ -196,7 +196,7 @@ final class FailingStepSearch {
         .filter(event -> event.id() <= position.event() && event.peer() == position.node())
         .flatMap(event -> run.event(event.send()).stream())
         .filter(sent -> !isScripted(sent))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(FailingStepSearch::positionOf)
         .orElse(position);
   }
@@ -270,7 +270,9 @@ final class FailingStepSearch {
         if (restartsOrRestores && !isFailingStep) {
           last =
               new Position(
-                  position.node(), turn.event, restores.isEmpty() ? null : restores.get(0).place());
+                  position.node(),
+                  turn.event,
+                  restores.isEmpty() ? null : restores.getFirst().place());
         }
       }
     }

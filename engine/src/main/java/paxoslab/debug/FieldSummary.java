@@ -32,7 +32,7 @@ final class FieldSummary {
     for (Variable field : fields) {
       if (field.path().equals(selector)) {
         return selectWithin(field, List.of());
-      } else if (field.name().equals(names.get(0))) {
+      } else if (field.name().equals(names.getFirst())) {
         return selectWithin(field, withoutFirst(names));
       }
     }
@@ -48,7 +48,7 @@ final class FieldSummary {
       return Optional.of(bracketed ? withoutBrackets(text) : text);
     } else if (!value.isCollection()) {
       return variable.children().stream()
-          .filter(part -> part.name().equals(names.get(0)))
+          .filter(part -> part.name().equals(names.getFirst()))
           .findFirst()
           .flatMap(part -> selectWithin(part, withoutFirst(names)));
     }

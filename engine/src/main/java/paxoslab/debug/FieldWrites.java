@@ -33,7 +33,7 @@ final class FieldWrites {
   private void add(String path, Turn turn) {
     for (int end = 1; end <= path.length(); end++) {
       if (end == path.length() || path.charAt(end) == '.' || path.charAt(end) == '[') {
-        writers.computeIfAbsent(path.substring(1, end), unused -> new TreeSet<>()).add(turn.index);
+        writers.computeIfAbsent(path.substring(1, end), _ -> new TreeSet<>()).add(turn.index);
       }
     }
   }

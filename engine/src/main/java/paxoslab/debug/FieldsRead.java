@@ -28,7 +28,7 @@ final class FieldsRead {
         backwards.stream().map(RecordedLine::place).toList().lastIndexOf(place) + 1;
     List<RecordedLine> statement = new ArrayList<>(backwards.subList(0, statementLength));
     statement.sort(Comparator.comparingInt(RecordedLine::depth));
-    Set<String> fields = pathsIn(statement, turn, (line, read) -> true);
+    Set<String> fields = pathsIn(statement, turn, (_, _) -> true);
     return fields.isEmpty()
         ? pathsIn(backwards, turn, (line, read) -> !line.changes(read))
         : fields;
@@ -38,7 +38,7 @@ final class FieldsRead {
   static Set<String> byAll(Turn turn, List<RecordedLine> lines) {
     List<RecordedLine> sorted = new ArrayList<>(lines);
     sorted.sort(Comparator.comparingInt(RecordedLine::depth));
-    return pathsIn(sorted, turn, (line, read) -> true);
+    return pathsIn(sorted, turn, (_, _) -> true);
   }
 
   /**

@@ -72,7 +72,7 @@ final class Heap {
     for (int value : middle) {
       checkValue(value);
       List<Integer> holders = value < 0 ? null : objects.get(value).holders;
-      if (holders != null && (holders.isEmpty() || holders.get(holders.size() - 1) != id)) {
+      if (holders != null && (holders.isEmpty() || holders.getLast() != id)) {
         holders.add(id);
       }
     }

@@ -108,8 +108,7 @@ public final class NodeFields {
       this(
           variables.stream()
               .collect(
-                  Collectors.toMap(
-                      Variable::path, variable -> variable, (first, duplicate) -> first)));
+                  Collectors.toMap(Variable::path, variable -> variable, (first, _) -> first)));
     }
 
     EarlierState partsOf(String path) {

@@ -43,7 +43,7 @@ final class OperationSearch {
 
   private OperationSearch(Trace trace, List<TraceEvent.Send> sent) {
     this.trace = trace;
-    this.lastRequest = sent.get(sent.size() - 1);
+    this.lastRequest = sent.getLast();
     this.requests = sent.stream().filter(send -> send.msg().equals(lastRequest.msg())).toList();
     Value.Struct body = Messages.body(lastRequest.msg());
     this.requestType = body.type().replaceFirst(".*[.$]", "");
@@ -92,7 +92,7 @@ final class OperationSearch {
         .flatMap(turn -> turn.lines.stream())
         .filter(line -> line.isMethodEntry() && isInApply(line))
         .filter(line -> argumentsThatAreRecords(line).anyMatch(this::hasRequestValues))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(line ->
             new AppliedOperation(
                 server.node(),
@@ -142,7 +142,7 @@ final class OperationSearch {
     AppliedOperation lastWriter = null;
     AppliedOperation lastBeforeReply = null;
     for (Turn turn : server.turns()) {
-      if (turn.event <= requests.get(0).id()) {
+      if (turn.event <= requests.getFirst().id()) {
         continue; // The client had not sent the request yet.
       }
       for (int i = 0; i < turn.lines.size(); i++) {

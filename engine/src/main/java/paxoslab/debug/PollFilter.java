@@ -28,13 +28,13 @@ final class PollFilter {
       if (line.inPoll() && (polls.isEmpty() || (line.isMethodEntry() && line.depth() == 0))) {
         polls.add(new ArrayList<>());
       }
-      (line.inPoll() ? polls.get(polls.size() - 1) : kept).add(line);
+      (line.inPoll() ? polls.getLast() : kept).add(line);
     }
     boolean lacksFailingLine = !ran(kept, failingLine);
     for (List<RecordedLine> poll : polls) {
       if ((lacksFailingLine && ran(poll, failingLine))
           || (selectedEvent instanceof TraceEvent.PeerAnswer result
-              && returned(poll.get(0), result))
+              && returned(poll.getFirst(), result))
           || poll.stream().anyMatch(line -> !line.writes().isEmpty())) {
         kept.addAll(poll);
       }

@@ -45,12 +45,12 @@ public record RecentChanges(int event, List<VariableChange> changes) {
     Set<Place> places =
         line != null
             ? Set.of(line)
-            : recording.waits(turns.get(turns.size() - 1).event).stream()
-                .map(wait -> wait.stack().get(0))
+            : recording.waits(turns.getLast().event).stream()
+                .map(wait -> wait.stack().getFirst())
                 .collect(Collectors.toSet());
     return turns.stream()
         .filter(turn -> turn.lines.stream().anyMatch(ran -> places.contains(ran.place())))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(turn -> of(recording, turn, places, maxChanges))
         .orElse(NONE);
   }

@@ -54,12 +54,12 @@ record RecordedLine(
   /** Builds the public view, which merges the values of each name into one {@link LineValue}. */
   ExecutedLine toExecutedLine() {
     Map<String, List<NamedValue>> byName = new LinkedHashMap<>();
-    values.forEach(recorded ->
-        byName.computeIfAbsent(recorded.name, unused -> new ArrayList<>()).add(recorded));
+    values.forEach(
+        recorded -> byName.computeIfAbsent(recorded.name, _ -> new ArrayList<>()).add(recorded));
     List<LineValue> locals = new ArrayList<>();
     byName.forEach((name, occurrences) -> {
-      HeapValue first = occurrences.get(0).value;
-      HeapValue last = occurrences.get(occurrences.size() - 1).value;
+      HeapValue first = occurrences.getFirst().value;
+      HeapValue last = occurrences.getLast().value;
       boolean unchanged = occurrences.size() == 1 || HeapValue.contentEquals(first, last);
       boolean hasPart = unchanged && byName.keySet().stream().anyMatch(part -> isPart(part, name));
       if (occurrences.stream().anyMatch(occurrence -> isShown(occurrence, hasPart))) {
@@ -104,7 +104,7 @@ record RecordedLine(
         .anyMatch(write ->
             write.object() == recorded.value.value()
                 || (write.object() == recorded.owner
-                    && write.paths().get(0).endsWith(recorded.label())));
+                    && write.paths().getFirst().endsWith(recorded.label())));
   }
 
   /** True for the entry into {@link paxoslab.api.Paxos#status}, which the simulator polls. */

@@ -78,7 +78,7 @@ public final class Recording {
     this.waits = tape.waits;
     this.firstUncoveredEvent = firstUncoveredEvent;
     this.notices = List.copyOf(notices);
-    Turn last = turns.isEmpty() ? null : turns.get(turns.size() - 1);
+    Turn last = turns.isEmpty() ? null : turns.getLast();
     boolean failedInPoll =
         last != null
             && last.events.isEmpty()
@@ -214,7 +214,7 @@ public final class Recording {
   /** Combines a constructor's writes into one change, attributed to the line of the last. */
   private static VariableChange initialization(
       Turn turn, String path, @Nullable HeapValue value, List<Write> writes) {
-    RecordedLine line = writes.isEmpty() ? null : writes.get(writes.size() - 1).line();
+    RecordedLine line = writes.isEmpty() ? null : writes.getLast().line();
     boolean isRestart = turn.event >= 0; // The first construction has no event.
     return new VariableChange(
         turn.event,
@@ -264,7 +264,7 @@ public final class Recording {
     return turns.stream()
         .flatMap(turn -> turn.writes.stream())
         // Take the shortest path to the variable, without its leading dot.
-        .map(write -> write.paths().get(0).substring(1))
+        .map(write -> write.paths().getFirst().substring(1))
         .distinct()
         .toList();
   }

@@ -164,7 +164,7 @@ final class ReplayedStimuli {
     }
     int event = NONE;
     if (!(stimulus.stimulus() instanceof Stimulus.Created)) {
-      event = nodeEvents.isEmpty() ? lastBefore(first) : nodeEvents.get(0);
+      event = nodeEvents.isEmpty() ? lastBefore(first) : nodeEvents.getFirst();
     }
     return new Received(
         new NodeInput.Turn(stimulus.nowMicros(), stimulus.stimulus(), recordsPolls),

@@ -273,7 +273,7 @@ final class TapeReader {
     }
     lines.add(line);
     requireTurn().lines.add(line);
-    currentTask.segments.get(currentTask.segments.size() - 1).add(line);
+    currentTask.segments.getLast().add(line);
   }
 
   private void readLocal() {
@@ -374,6 +374,6 @@ final class TapeReader {
 
   private Place place(int site) {
     return places.computeIfAbsent(
-        site, unused -> new Place(method(site).file(), site & ((1 << Tracer.LINE_BITS) - 1)));
+        site, _ -> new Place(method(site).file(), site & ((1 << Tracer.LINE_BITS) - 1)));
   }
 }

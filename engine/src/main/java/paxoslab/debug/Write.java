@@ -46,7 +46,7 @@ record Write(
   VariableChange toChange() {
     return new VariableChange(
         turn.event,
-        paths.get(0).substring(1),
+        paths.getFirst().substring(1),
         Difference.between(before, after),
         line == null ? null : line.place(),
         line == null ? null : line.caller(),

@@ -53,8 +53,8 @@ final class KeyEventSelector {
       return List.of();
     }
     FaultHistory faults = new FaultHistory(trace.events(), trace.header().peers());
-    int first = selected.get(0).id();
-    int last = Math.max(finding.at(), selected.get(selected.size() - 1).id());
+    int first = selected.getFirst().id();
+    int last = Math.max(finding.at(), selected.getLast().id());
     return trace.events().stream()
         .filter(event -> first < event.id() && event.id() <= last)
         .filter(event -> ActiveFaults.isNetworkEvent(event) && faults.isChange(event))
@@ -85,7 +85,7 @@ final class KeyEventSelector {
         ? RunIndex.eventsOfType(trace.events(), Invoke.class)
             .filter(call -> call.id() < result.id() && call.peer() == result.peer())
             .filter(call -> call.seq() == result.seq() && call.op().equals(result.op()))
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
         : Optional.empty();
   }
 
@@ -211,7 +211,7 @@ final class KeyEventSelector {
     int first =
         concernsSingleStep(finding) || evidence.size() <= 1
             ? TraceEvent.NONE
-            : evidence.get(0).id();
+            : evidence.getFirst().id();
     return trace.events().stream()
         .filter(e -> e instanceof TraceEvent.Kill || e instanceof TraceEvent.Restart)
         .filter(e -> nodes.contains(e.peer()) && e.id() > first && e.id() < finding.at())

@@ -25,7 +25,7 @@ final class LookalikeValues {
     for (Value value : values.flatMap(Value::withAllParts).toList()) {
       shortForm(value)
           .ifPresent(
-              text -> byShortForm.computeIfAbsent(text, key -> new LinkedHashSet<>()).add(value));
+              text -> byShortForm.computeIfAbsent(text, _ -> new LinkedHashSet<>()).add(value));
     }
   }
 

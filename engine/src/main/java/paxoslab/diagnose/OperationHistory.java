@@ -125,7 +125,7 @@ final class OperationHistory {
         .filter(event -> event instanceof TraceEvent.Deliver && event.peer() == finding.peer())
         .filter(
             event -> run.request(event).filter(send -> Messages.isOfStore(send.msg())).isPresent())
-        .filter(event -> LineLabel.isTaskViolation(finding) && !finding.isStall())
+        .filter(_ -> LineLabel.isTaskViolation(finding) && !finding.isStall())
         .findFirst();
   }
 
@@ -136,7 +136,7 @@ final class OperationHistory {
       return "";
     }
     Send request = run.request(arrival).orElseThrow();
-    long waited = past.get(past.size() - 1).t() - arrival.t();
+    long waited = past.getLast().t() - arrival.t();
     return "%s from %s, which had reached %s %sat event %d"
         .formatted(
             Step.label(request, words),
@@ -195,11 +195,11 @@ final class OperationHistory {
   private List<Row> requestRows(ClientOperation operation) {
     List<Row> rows = requestRows(operation, Send::to);
     if (rows.size() > MAX_REQUEST_ROWS) {
-      rows = requestRows(operation, send -> TraceEvent.NONE);
+      rows = requestRows(operation, _ -> TraceEvent.NONE);
     }
     if (rows.size() > MAX_REQUEST_ROWS) {
       List<Row> middle = rows.subList(MAX_REQUEST_ROWS / 2, rows.size() - MAX_REQUEST_ROWS / 2 + 1);
-      Row omission = new Row(middle.get(0).event, "… " + middle.size() + " more rows");
+      Row omission = new Row(middle.getFirst().event, "… " + middle.size() + " more rows");
       middle.clear();
       middle.add(omission);
     }
@@ -212,13 +212,13 @@ final class OperationHistory {
       retries
           .computeIfAbsent(
               List.of(send.msg(), receiverGroup.applyAsInt(send), outcome(send)),
-              any -> new ArrayList<>())
+              _ -> new ArrayList<>())
           .add(send);
     }
     List<Row> rows = new ArrayList<>();
     Object previous = null;
     for (List<Send> sends : retries.values()) {
-      Send first = sends.get(0);
+      Send first = sends.getFirst();
       if (!first.msg().equals(previous)) {
         rows.add(new Row(first.id(), describeFields(first)));
       }
@@ -289,9 +289,9 @@ final class OperationHistory {
                   + Phrases.joinWithAnd(instances)
                   + (store == null || StoreOperations.isRead(operation)
                       ? ""
-                      : " as " + Brief.withoutFieldNames(decisions.get(0).value()))));
+                      : " as " + Brief.withoutFieldNames(decisions.getFirst().value()))));
     } else if (store != null && store.progressOf(operation).isNeverChosen()) {
-      rows.add(new Row(past.get(past.size() - 1).id(), "never chosen"));
+      rows.add(new Row(past.getLast().id(), "never chosen"));
     }
     if (!operation.isComplete()) {
       return rows;

@@ -29,7 +29,7 @@ public record PrintedLines(Trace trace) {
         new RunIndex(trace.events())
             .event(StoryBuilder.lastRelevantEvent(violation))
             .filter(
-                last -> violation.severity() == Severity.HARD && !TruncatedTrace.isTruncated(trace))
+                _ -> violation.severity() == Severity.HARD && !TruncatedTrace.isTruncated(trace))
             .map(TraceEvent::t)
             .orElse(Long.MAX_VALUE);
     // Skip claims, which are log events meant for the invariant checks. They are too numerous.

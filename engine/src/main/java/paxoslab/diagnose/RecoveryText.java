@@ -31,7 +31,7 @@ final class RecoveryText {
                 recovery == null
                     ? event.peer() == finding.peer() && finding.evidence().contains(event.id())
                     : event.id() == recovery.restart())
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .orElse(null);
     if (restart == null) {
       return "";
@@ -67,7 +67,7 @@ final class RecoveryText {
     for (Disk write :
         changes.isEmpty()
             ? List.<Disk>of()
-            : new DiskRecords(List.copyOf(changes)).currentWrites(changes.get(0).peer())) {
+            : new DiskRecords(List.copyOf(changes)).currentWrites(changes.getFirst().peer())) {
       onDisk.put(Objects.requireNonNull(write.name()), write);
     }
     addRow(rows, "read, but missing", reads.stream().filter(n -> !onDisk.containsKey(n)).toList());

@@ -130,7 +130,7 @@ final class ReplicatedCommands {
     if (hasReplicaGroups
         && value instanceof Value.Sequence list
         && list.items().size() > 1
-        && list.items().get(0) instanceof Value.Text id
+        && list.items().getFirst() instanceof Value.Text id
         && PROPOSAL_ID.matcher(id.text()).matches()) {
       return describeBatch(list.items().stream().skip(1).map(this::describeCommand).toList());
     }
@@ -235,7 +235,9 @@ final class ReplicatedCommands {
 
   /** A batch may have hundreds of commands, so this names only the first. */
   private static String describeBatch(List<String> names) {
-    return names.size() == 1 ? names.get(0) : names.get(0) + " and " + (names.size() - 1) + " more";
+    return names.size() == 1
+        ? names.getFirst()
+        : names.getFirst() + " and " + (names.size() - 1) + " more";
   }
 
   /** Names the client's operation behind a command, or else shows the command itself. */

@@ -48,10 +48,9 @@ public final class RunFaults {
         nameOrCount(
             history.all(Crash.class), crash -> "the crash of " + node.apply(crash), "crashes"));
     faults.addAll(
-        nameOrCount(cuts.getOrDefault(false, List.of()), cut -> "a partition", "partitions"));
-    faults.addAll(
-        nameOrCount(cuts.getOrDefault(true, List.of()), cut -> "a cut link", "cut links"));
-    faults.addAll(nameOrCount(history.all(Clog.class), clog -> "a clogged link", "clogged links"));
+        nameOrCount(cuts.getOrDefault(false, List.of()), _ -> "a partition", "partitions"));
+    faults.addAll(nameOrCount(cuts.getOrDefault(true, List.of()), _ -> "a cut link", "cut links"));
+    faults.addAll(nameOrCount(history.all(Clog.class), _ -> "a clogged link", "clogged links"));
     faults.addAll(
         nameOrCount(
             history.all(Deafness.class),

@@ -82,6 +82,6 @@ public record ServerLog(
             known,
             dones.size() > MAX_DONES ? "…, " : "",
             String.join(", ", calls),
-            dones.get(dones.size() - 1).id());
+            dones.getLast().id());
   }
 }

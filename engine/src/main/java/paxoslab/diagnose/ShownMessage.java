@@ -18,7 +18,7 @@ public final class ShownMessage {
     } else if (event instanceof Reply reply && reply.msg() instanceof LabReply lab) {
       return index
           .request(reply)
-          .filter(send -> !lab.isRejection())
+          .filter(_ -> !lab.isRejection())
           .map(send -> lab.withBody(index.commands().reply(send, lab.body())));
     }
     return Optional.empty();

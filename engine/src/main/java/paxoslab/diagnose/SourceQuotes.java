@@ -94,7 +94,7 @@ final class SourceQuotes {
         .index
         .eventsBefore(finding.at() + 1, TraceEvent.class)
         .filter(event -> event.peer() == finding.peer() && reported.toString().equals(event.at()))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .ifPresent(event -> label(event.at(), describe(event)));
   }
 

@@ -66,7 +66,7 @@ public record StalledTask(
 
   /** The line at which it waits or last waited; null if none is known. */
   public @Nullable Location line() {
-    return task == null ? null : task.stack().get(0);
+    return task == null ? null : task.stack().getFirst();
   }
 
   /** The length of its sleep or timer in microseconds; 0 if it isn't asleep. */
@@ -130,7 +130,7 @@ public record StalledTask(
       String request = Brief.fitWords(Step.label(last, eventText), MAX_MESSAGE_LENGTH);
       receivers
           .computeIfAbsent(
-              new CallText(request, describeOutcome(series, eventText)), key -> new ArrayList<>())
+              new CallText(request, describeOutcome(series, eventText)), _ -> new ArrayList<>())
           .add(eventText.index.name(last.to()));
     }
     String name = eventText.index.name(node);

@@ -100,7 +100,7 @@ public final class StalledTaskRanker {
           && (task.state() != State.ENDED || isNotableEnd(task, occupiedLines, latestCalls))) {
         groups
             .computeIfAbsent(
-                new EntryKey(relevance(task), task.state(), task.stack()), key -> new ArrayList<>())
+                new EntryKey(relevance(task), task.state(), task.stack()), _ -> new ArrayList<>())
             .add(task);
         callsOf(task).forEach(call -> listedCalls.add(call.id()));
       }
@@ -111,8 +111,7 @@ public final class StalledTaskRanker {
     List<List<CallOutcome>> unlisted =
         latestSeriesPerReceiver(
             sent.stream().filter(call -> isAwaited.test(call) && !listedCalls.contains(call.id())));
-    unlisted.removeIf(
-        series -> !latestCalls.contains(series.get(series.size() - 1).request().id()));
+    unlisted.removeIf(series -> !latestCalls.contains(series.getLast().request().id()));
     if (!unlisted.isEmpty()) {
       entries.add(
           new StalledTask(
@@ -172,14 +171,14 @@ public final class StalledTaskRanker {
   }
 
   private StalledTask entry(List<TaskSnapshot> group) {
-    TaskSnapshot oldest = group.get(0);
+    TaskSnapshot oldest = group.getFirst();
     List<Send> calls =
         group.stream().flatMap(this::callsOf).sorted(Comparator.comparingInt(Send::id)).toList();
     List<List<CallOutcome>> shown = latestSeriesPerReceiver(calls.stream().filter(isAwaited));
     boolean hasAwaitedCalls = !shown.isEmpty();
     // One loop may serve all instances. Its other calls matter only if it is still making them.
     for (List<CallOutcome> series : latestSeriesPerReceiver(calls.stream())) {
-      Send last = series.get(series.size() - 1).request();
+      Send last = series.getLast().request();
       if (!hasAwaitedCalls || (!isAwaited.test(last) && !StalledTask.isStale(last, oldest))) {
         shown.add(series);
       }

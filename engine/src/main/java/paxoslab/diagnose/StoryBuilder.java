@@ -193,8 +193,7 @@ final class StoryBuilder {
     // For each node, the ids of the request arrivals to which it has not replied yet.
     Map<Integer, Set<Integer>> unanswered = new HashMap<>();
     for (TraceEvent event : events) {
-      Set<Integer> unansweredHere =
-          unanswered.computeIfAbsent(event.peer(), node -> new HashSet<>());
+      Set<Integer> unansweredHere = unanswered.computeIfAbsent(event.peer(), _ -> new HashSet<>());
       if (event instanceof TraceEvent.Deliver) {
         unansweredHere.add(event.id());
       } else if (event instanceof TraceEvent.Reply) {

@@ -93,7 +93,7 @@ record StoryTable(List<Step> steps, String pointer) {
 
   /** Appends text to the last row, at or after a column. Returns false if it doesn't fit. */
   private static boolean tryAppend(List<String> rows, int column, String text) {
-    String longer = StringUtils.rightPad(rows.get(rows.size() - 1).stripTrailing(), column) + text;
+    String longer = StringUtils.rightPad(rows.getLast().stripTrailing(), column) + text;
     if (longer.length() <= WIDTH) {
       rows.set(rows.size() - 1, longer);
     }
@@ -111,7 +111,7 @@ record StoryTable(List<Step> steps, String pointer) {
     }
     List<String> kept = new ArrayList<>(lines.subList(0, maxLines - 2));
     kept.add(Brief.fitWords(lines.get(maxLines - 2) + " " + lines.get(maxLines - 1), width));
-    kept.add(lines.get(lines.size() - 1));
+    kept.add(lines.getLast());
     return kept;
   }
 

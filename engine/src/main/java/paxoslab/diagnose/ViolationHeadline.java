@@ -240,7 +240,7 @@ public final class ViolationHeadline {
   private static Optional<String> ruleTitle(Finding finding) {
     return finding
         .ruleInWords()
-        .filter(rule -> finding.kind() != Kind.EXPECTATION)
+        .filter(_ -> finding.kind() != Kind.EXPECTATION)
         .map(rule -> "Violated: " + rule.title());
   }
 

@@ -18,9 +18,11 @@ public record WaitText(String node, TaskSnapshot task) {
   /** Such as {@code p0's task waits for a reply at Peer.java:27, called from Peer.java:20}. */
   public String sentence() {
     List<Location> stack = task.stack();
-    String text = "%s %s at %s".formatted(subject(), action(), stack.get(0).withoutMethod());
+    String text = "%s %s at %s".formatted(subject(), action(), stack.getFirst().withoutMethod());
     Location caller = stack.get(Math.min(1, stack.size() - 1));
-    return caller.equals(stack.get(0)) ? text : text + ", called from " + caller.withoutMethod();
+    return caller.equals(stack.getFirst())
+        ? text
+        : text + ", called from " + caller.withoutMethod();
   }
 
   /** The {@link #sentence} with the time since which the task has been there. */
@@ -41,7 +43,7 @@ public record WaitText(String node, TaskSnapshot task) {
 
   /** The line of the wait. */
   public LineNote note() {
-    return new LineNote(task.stack().get(0), subject() + " " + action());
+    return new LineNote(task.stack().getFirst(), subject() + " " + action());
   }
 
   private String subject() {

@@ -38,7 +38,7 @@ final class WrittenValue {
       Disk write, Value.Struct written, RunIndex run) {
     return run.eventsBefore(write.id(), Disk.class)
         .filter(other -> other.peer() == write.peer() && Objects.equals(other.name(), write.name()))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .filter(last -> last.op() == DiskOp.WRITE && write.op() == DiskOp.WRITE)
         .map(Disk::value)
         .filter(Value.Struct.class::isInstance)

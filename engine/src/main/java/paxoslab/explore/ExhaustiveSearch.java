@@ -210,7 +210,7 @@ public final class ExhaustiveSearch {
   private final class SingleRun implements Picker {
     private final Choices choices;
     private final CheckingRecorder recorder =
-        new CheckingRecorder(peers.header(SEED), rule -> true, MAX_EVENTS);
+        new CheckingRecorder(peers.header(SEED), _ -> true, MAX_EVENTS);
 
     private final MoveNumbering.RunMoves moves = numbering.newRun();
     private final Map<Integer, List<Integer>> movesByPeer = new HashMap<>();
@@ -246,7 +246,7 @@ public final class ExhaustiveSearch {
     private void runScenario(World world) {
       world.channel(new Channel(Latency.recorded(), List.of()));
       runningWorld = world;
-      world.rule((m, any) -> admitOrDrop(m, world.now() - lastMoveTime));
+      world.rule((m, _) -> admitOrDrop(m, world.now() - lastMoveTime));
       unstarted.set(0, scope.proposers());
       world.at(0, () -> takeNextMove(List.of(), world));
       world.runUntil(
@@ -392,7 +392,7 @@ public final class ExhaustiveSearch {
     private void recordMove(int move, Object content, World world) {
       int peer = numbering.peerOf(move);
       if (orderListener != null) {
-        movesByPeer.computeIfAbsent(peer, to -> new ArrayList<>()).add(move);
+        movesByPeer.computeIfAbsent(peer, _ -> new ArrayList<>()).add(move);
       }
       histories.get(peer).messages().add(new Received(move, content));
       startTimerWait(world.now() + 1, world);

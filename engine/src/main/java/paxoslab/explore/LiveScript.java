@@ -80,7 +80,7 @@ public record LiveScript(List<TimedStep> steps) {
 
   /** The choice that appends a step. */
   public Choice stepChoice(LiveStep step, long micros) {
-    int number = steps.isEmpty() ? 0 : steps.get(steps.size() - 1).number() + 1;
+    int number = steps.isEmpty() ? 0 : steps.getLast().number() + 1;
     return new Choice(STEP_KEY_PREFIX + number + '/' + step.key(), micros + 1);
   }
 
@@ -124,9 +124,9 @@ public record LiveScript(List<TimedStep> steps) {
       if (!driver.runUntil(planned.at())) {
         return;
       }
-      choices.drawn(planned.key(), u -> 0);
+      choices.drawn(planned.key(), _ -> 0);
       driver.take(planned.step());
     }
-    driver.runUntil(choices.drawn(END_KEY, u -> 0) - 1);
+    driver.runUntil(choices.drawn(END_KEY, _ -> 0) - 1);
   }
 }

@@ -43,7 +43,7 @@ final class MoveNumbering {
     private final Map<MessageKind, Integer> countByKind = new HashMap<>();
 
     int moveOf(MessageInFlight message) {
-      return moveBySendEvent.computeIfAbsent(message.sent(), eventId -> identify(message));
+      return moveBySendEvent.computeIfAbsent(message.sent(), _ -> identify(message));
     }
 
     private int identify(MessageInFlight message) {
@@ -57,7 +57,7 @@ final class MoveNumbering {
       int occurrence = countByKind.merge(kind, 1, Integer::sum) - 1;
       return moveByMessage.computeIfAbsent(
           new MessageId(kind, occurrence),
-          id -> {
+          _ -> {
             peerByMove.add(message.to());
             return peerByMove.size() - 1;
           });

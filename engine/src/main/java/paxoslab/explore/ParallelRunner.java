@@ -105,7 +105,7 @@ final class ParallelRunner implements AutoCloseable {
       if (threads.awaitTermination(1, TimeUnit.MINUTES)) {
         pools.forEach(CarrierPool::close);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }

@@ -141,7 +141,7 @@ final class ScheduleRun {
   private void injectCrashes(World world) {
     world.rule(Rule.crash(CRASH_PROBABILITY, MAX_DOWNTIME_MICROS));
     world.rule(Rule.duplicate(DUPLICATE_PROBABILITY, MAX_DUPLICATE_DELAY_MICROS));
-    world.crashAfterWrites(peer -> true, CRASH_PROBABILITY, MAX_DOWNTIME_MICROS);
+    world.crashAfterWrites(_ -> true, CRASH_PROBABILITY, MAX_DOWNTIME_MICROS);
     scheduleRetries(world);
   }
 

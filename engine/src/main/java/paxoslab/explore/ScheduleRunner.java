@@ -44,7 +44,7 @@ public final class ScheduleRunner {
 
   /** Schedules of this scope, under all rules, with the peers in this JVM. */
   public ScheduleRunner(Solution solution, CarrierPool pool, Scope scope) {
-    this(solution, pool, scope, rule -> true);
+    this(solution, pool, scope, _ -> true);
   }
 
   /** The same under the rules that the predicate selects. */
@@ -55,7 +55,7 @@ public final class ScheduleRunner {
 
   /** Schedules of this scope, under all rules, with the peers where the factory makes them. */
   public ScheduleRunner(Solution solution, CarrierPool pool, HostFactory hosts, Scope scope) {
-    this(solution, pool, hosts, scope, rule -> true);
+    this(solution, pool, hosts, scope, _ -> true);
   }
 
   private ScheduleRunner(

@@ -160,7 +160,7 @@ final class ScheduleTree {
     depth = 0;
     blocked = false;
     while (!path.isEmpty()) {
-      Node last = path.get(path.size() - 1);
+      Node last = path.getLast();
       if (last.chosen != END) {
         last.sleep.set(last.chosen);
         if (last.choose()) {

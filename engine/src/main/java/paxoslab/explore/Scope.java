@@ -80,12 +80,12 @@ public record Scope(int peers, int proposers, int ballots, boolean crashes) {
   /** Drops the messages of each proposer's later ballots, so that the scope is finite. */
   Rule ballotLimit() {
     Map<Integer, Set<Integer>> byProposer = new HashMap<>();
-    return (m, choices) -> {
+    return (m, _) -> {
       if (m.ballot() < 0) {
         return Verdict.PASS;
       }
       int proposer = m.reply() ? m.to() : m.from();
-      Set<Integer> used = byProposer.computeIfAbsent(proposer, p -> new HashSet<>());
+      Set<Integer> used = byProposer.computeIfAbsent(proposer, _ -> new HashSet<>());
       if (used.size() < ballots) {
         used.add(m.ballot());
       }

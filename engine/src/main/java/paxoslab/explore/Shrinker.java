@@ -315,7 +315,7 @@ public final class Shrinker {
 
   private long lastTime() {
     List<TraceEvent> events = best.trace().events();
-    return events.isEmpty() ? 0 : events.get(events.size() - 1).t();
+    return events.isEmpty() ? 0 : events.getLast().t();
   }
 
   /** Tries to remove all keys at once, then each half, and so on down to single keys. */

@@ -35,7 +35,7 @@ final class SolutionPeers {
   private final List<String> names;
   private final List<Header.Node> nodes;
   private final NodeList nodeList;
-  private ObjIntConsumer<RecordedStimulus> listener = (stimulus, nextEvent) -> {};
+  private ObjIntConsumer<RecordedStimulus> listener = (_, _) -> {};
 
   SolutionPeers(Solution solution, CarrierPool pool, HostFactory factory, Scope scope) {
     this(

@@ -21,7 +21,8 @@ public record DemoBug(FaultFile fault, List<String> preferredTests) {
     List<String> words =
         List.of(Files.readString(catalogue.resolve("demo.txt")).strip().split("\\s+"));
     return new DemoBug(
-        FaultFile.read(catalogue.resolve(words.get(0) + ".fault")), words.subList(1, words.size()));
+        FaultFile.read(catalogue.resolve(words.getFirst() + ".fault")),
+        words.subList(1, words.size()));
   }
 
   /** The tests, in the order in which the demo tries them. */

@@ -70,7 +70,7 @@ public final class ClientOperation {
       body.fields().stream()
           .filter(field -> !ID_FIELDS.contains(field.name()))
           .forEach(content::add);
-      sendsByContent.computeIfAbsent(content, any -> new ArrayList<>()).add(send);
+      sendsByContent.computeIfAbsent(content, _ -> new ArrayList<>()).add(send);
     }
     return sendsByContent.values().stream()
         .reduce((best, other) -> countArrivals(other) > countArrivals(best) ? other : best)
@@ -162,7 +162,7 @@ public final class ClientOperation {
 
   /** The last of the {@link #usedReplies}, or null. */
   @Nullable Reply lastUsedReply() {
-    return usedReplies().reduce((earlier, later) -> later).orElse(null);
+    return usedReplies().reduce((_, later) -> later).orElse(null);
   }
 
   /**

@@ -42,7 +42,7 @@ public final class KeyValueStore implements Model {
   public static String text(Operation operation) {
     Value value = operation.answer();
     if (value == null && !operation.arguments().isEmpty()) {
-      value = operation.arguments().get(0);
+      value = operation.arguments().getFirst();
     }
     return value instanceof Value.Text text ? text.text() : "";
   }

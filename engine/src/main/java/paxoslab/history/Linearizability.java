@@ -36,13 +36,13 @@ public final class Linearizability {
     this.limits = limits;
     this.joint = new MultiKeySearch(limits);
     for (Call call : Call.all(history)) {
-      callsByKey.computeIfAbsent(call.key(), key -> new ArrayList<>()).add(call);
+      callsByKey.computeIfAbsent(call.key(), _ -> new ArrayList<>()).add(call);
     }
   }
 
   /** Checks a history within the usual limits. */
   public static HistoryVerdict check(History history) {
-    return check(history, SearchLimits.DEFAULT, (done, keys) -> {});
+    return check(history, SearchLimits.DEFAULT, (_, _) -> {});
   }
 
   /**
@@ -52,7 +52,7 @@ public final class Linearizability {
    */
   public static HistoryVerdict check(
       History history, SearchLimits limits, BiConsumer<Integer, Integer> progress) {
-    return check(history, limits, progress, tally -> {});
+    return check(history, limits, progress, _ -> {});
   }
 
   /** The same with a listener, which gets the outcome before any search for a proof. */
@@ -93,7 +93,7 @@ public final class Linearizability {
 
   /** Checks a key by itself; an order that is found goes to the joint search. */
   private void checkKey(String key, List<Call> calls) {
-    LinearizationProblem problem = LinearizationProblem.whole(calls.get(0).model(), calls);
+    LinearizationProblem problem = LinearizationProblem.whole(calls.getFirst().model(), calls);
     LinearizationSearch search = new LinearizationSearch(problem, limits);
     switch (search.run()) {
       case LINEARIZABLE -> {
@@ -116,7 +116,7 @@ public final class Linearizability {
       case UNKNOWN ->
           record(
               new KeyVerdict.Unknown(
-                  keys.get(0),
+                  keys.getFirst(),
                   "too many operations on it and on other keys begin in the microsecond in which"
                       + " another one ends"));
       case NOT_LINEARIZABLE -> {

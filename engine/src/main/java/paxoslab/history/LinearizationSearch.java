@@ -119,7 +119,7 @@ final class LinearizationSearch {
     }
     freeWrites =
         problem.free().stream()
-            .takeWhile(write -> !limits.isOutOfSteps())
+            .takeWhile(_ -> !limits.isOutOfSteps())
             .filter(
                 write -> reads.stream().anyMatch(read -> timetable.mayObserve(read.call, write)))
             .map(Entry::new)

@@ -46,7 +46,7 @@ record MissedOperation(Anomaly anomaly, Operation operation) {
             .toList();
     Predicate<Operation> isCorrectIfConcurrent =
         other -> isLinearizable.test(backdated(wrong, other.end(), operations));
-    if (earlier.isEmpty() || !isCorrectIfConcurrent.test(earlier.get(earlier.size() - 1))) {
+    if (earlier.isEmpty() || !isCorrectIfConcurrent.test(earlier.getLast())) {
       return Optional.empty();
     }
     int latest =

@@ -63,7 +63,7 @@ final class MultiKeySearch {
       Call call, Map<String, LinearizationProblem> byKey) {
     return byKey.computeIfAbsent(
         call.key(),
-        key ->
+        _ ->
             new LinearizationProblem(
                 call.model(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
   }

@@ -116,7 +116,7 @@ record RepeatedExecutionReport(
   private Finding blameClient(
       ClientOperation repeated, String text, String retryText, List<TraceEvent> evidence) {
     List<Send> sends = sendsBeforeWrongResult(repeated);
-    Send lastRetry = sends.get(sends.size() - 1);
+    Send lastRetry = sends.getLast();
     String headline =
         diagnosis.history.nodeName(repeated.call().peer()) + " retried an operation with a new id";
     return diagnosis
@@ -165,7 +165,7 @@ record RepeatedExecutionReport(
                 diagnosis.history.nodeName(repeated.call().peer()),
                 diagnosis.history.describeCall(repeated),
                 howOften);
-    long micros = sends.isEmpty() ? 0 : sends.get(sends.size() - 1).t() - sends.get(0).t();
+    long micros = sends.isEmpty() ? 0 : sends.getLast().t() - sends.getFirst().t();
     long seconds = micros / 1_000_000;
     if (seconds >= MIN_MENTIONED_RETRY_SECONDS) {
       text += " over " + seconds + " s";

@@ -80,7 +80,7 @@ final class ServiceResultDiagnosis extends WrongResultDiagnosis {
             .filter(
                 arrival -> arrival.id() < cutoffEvent && !candidate.wasRejectedImmediately(arrival))
             .toList();
-    return accepted.size() > 1 && accepted.get(accepted.size() - 1).id() > missedCallEvent;
+    return accepted.size() > 1 && accepted.getLast().id() > missedCallEvent;
   }
 
   /** The earlier operation whose effect the wrong result lacks, if there is one. */
@@ -155,7 +155,7 @@ final class ServiceResultDiagnosis extends WrongResultDiagnosis {
         .filter(other -> other.call().id() > repeated.call().id())
         .filter(
             other -> other.arrivals().stream().anyMatch(arrival -> overtakes(arrival, repeated)))
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   private static boolean overtakes(Deliver arrival, ClientOperation repeated) {
@@ -164,7 +164,7 @@ final class ServiceResultDiagnosis extends WrongResultDiagnosis {
   }
 
   private static Deliver lastArrival(ClientOperation repeated) {
-    return repeated.arrivals().get(repeated.arrivals().size() - 1);
+    return repeated.arrivals().getLast();
   }
 
   /** The first reply of each replica group that executed the operation. */
@@ -224,8 +224,7 @@ final class ServiceResultDiagnosis extends WrongResultDiagnosis {
   /** Rewrites a violation to blame the client that completed an unacknowledged operation. */
   private Finding blameClient(Finding finding, ClientOperation operation) {
     Reply rejection = operation.lastUsedReply();
-    Send lastRequest =
-        operation.sends().isEmpty() ? null : operation.sends().get(operation.sends().size() - 1);
+    Send lastRequest = operation.sends().isEmpty() ? null : operation.sends().getLast();
     String reason;
     if (rejection != null) {
       reason = history.nodeName(rejection.from()) + " rejected it";

@@ -186,7 +186,7 @@ final class SubHistory {
         result
             .computeIfAbsent(
                 new Effect(operation.key(), operation.op(), operation.arguments()),
-                effect -> new ArrayList<>(1))
+                _ -> new ArrayList<>(1))
             .add(call);
       }
     }

@@ -273,7 +273,7 @@ public abstract class WrongResultDiagnosis {
     List<TraceEvent> marked = new ArrayList<>(List.of(repeated.call()));
     evidence.stream()
         .filter(event -> event instanceof Reply && event.id() < wrongOperation.result().id())
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .ifPresent(marked::add);
     return marked;
   }

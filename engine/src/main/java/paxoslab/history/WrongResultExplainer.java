@@ -122,7 +122,7 @@ final class WrongResultExplainer {
   /** Describes a write that completed before the call, but is missing from the result. */
   private Optional<String> explainMissingWrite() {
     return writes(otherProofCalls)
-        .takeWhile(write -> resultsRevealWrites || !limits.isOutOfSteps())
+        .takeWhile(_ -> resultsRevealWrites || !limits.isOutOfSteps())
         .filter(write -> write.precedes(wrongCall) && !isReflectedInResult(write))
         // An opaque model may list a read as a write. So skip one whose result alone conflicts.
         .filter(write -> resultsRevealWrites || !isLinearizableIgnoringResult(write))
@@ -169,7 +169,7 @@ final class WrongResultExplainer {
     return calls.stream()
         .filter(call -> call.isRead() && call.precedes(wrongCall))
         .filter(call -> call.operation().end() >= write.operation().begin())
-        .filter(call -> !KeyValueStore.text(write.operation()).isEmpty())
+        .filter(_ -> !KeyValueStore.text(write.operation()).isEmpty())
         .filter(write::mayBeObservedBy)
         .max(Call.BY_COMPLETION);
   }
@@ -212,7 +212,7 @@ final class WrongResultExplainer {
   /** Describes a write whose second execution would make the result correct. */
   private Optional<String> explainRepeatedWrite() {
     return writes(otherProofCalls)
-        .takeWhile(write -> !limits.isSpent())
+        .takeWhile(_ -> !limits.isSpent())
         .filter(write -> write.mayBeObservedBy(wrongCall) && isLinearizableIfRepeated(write))
         .findFirst()
         .map(this::describeCallCount);

@@ -74,7 +74,7 @@ record WrongResultText(WrongResultDiagnosis diagnosis, ClientOperation wrongOper
             + " returned "
             + OperationText.value(wrongOperation.result().value());
     return expected.size() == 1
-        ? finding.headed(returned + " instead of " + expected.get(0))
+        ? finding.headed(returned + " instead of " + expected.getFirst())
         : finding;
   }
 
@@ -83,15 +83,15 @@ record WrongResultText(WrongResultDiagnosis diagnosis, ClientOperation wrongOper
    * they happened at different times, the results can't show which of them matters.
    */
   private Finding withCrash(Finding finding, List<Kill> crashes) {
-    int firstEvidence = finding.evidence().get(0);
+    int firstEvidence = finding.evidence().getFirst();
     if (crashes.isEmpty()
-        || crashes.get(0).id() < firstEvidence
-        || crashes.get(0).t() != crashes.get(crashes.size() - 1).t()) {
+        || crashes.getFirst().id() < firstEvidence
+        || crashes.getFirst().t() != crashes.getLast().t()) {
       return finding;
     }
     List<String> names =
         crashes.stream().map(crash -> diagnosis.history.nodeName(crash.peer())).distinct().toList();
-    String time = VirtualTime.formatExact(OperationText.roundToMillis(crashes.get(0).t()));
+    String time = VirtualTime.formatExact(OperationText.roundToMillis(crashes.getFirst().t()));
     return finding
         .saying(
             finding

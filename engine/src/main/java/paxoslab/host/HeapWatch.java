@@ -65,7 +65,7 @@ final class HeapWatch {
   boolean sample(long currentTurn) {
     try {
       measure(currentTurn);
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       excess = limitMessage;
     }
     return excess != null;

@@ -38,7 +38,7 @@ public final class InstrumentationAgent {
         if (areAgentsAllowed()) {
           loadAgent(writeJar());
         }
-      } catch (IOException | JMException | JMRuntimeException | IllegalArgumentException e) {
+      } catch (IOException | JMException | JMRuntimeException | IllegalArgumentException _) {
         // No verdict depends on the agent. Without it, a loop lasts until the heap is full or the
         // process ends.
       }

@@ -36,7 +36,7 @@ public final class IsolatedPeer implements Conductor {
 
   /** Runs these turns on a fresh host; returns the effects of each. */
   public static List<List<Effect>> replay(Stage stage, Host host, List<Turn> turns) {
-    return replay(stage, host, effects -> turns.iterator());
+    return replay(stage, host, _ -> turns.iterator());
   }
 
   /**

@@ -41,7 +41,7 @@ final class TurnWatch {
       node.unwindAtOnce();
       return StuckTaskException.at(
           host, alarm.holdsLock(), node.frames(alarm.stack(), alarm.holdsLock()));
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       // The task that has filled the memory will get this error as well, at the line to blame.
       return null;
     }

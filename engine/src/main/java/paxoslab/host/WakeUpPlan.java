@@ -17,6 +17,8 @@ public record WakeUpPlan(List<WakeUp> wakeUps, long endMicros, int maxTurns) {
 
   /** True for a turn after which a plan still holds. */
   public static boolean onlySleeps(List<Effect> turn) {
-    return turn.size() == 1 && turn.get(0) instanceof Effect.SetTimer sleep && sleep.micros() > 0;
+    return turn.size() == 1
+        && turn.getFirst() instanceof Effect.SetTimer sleep
+        && sleep.micros() > 0;
   }
 }

@@ -29,6 +29,6 @@ enum ArchiveFormat {
   }
 
   String displayName() {
-    return suffixes.get(0).substring(1);
+    return suffixes.getFirst().substring(1);
   }
 }

@@ -69,7 +69,7 @@ final class JavaOutline {
     StringBuilder tokens = new StringBuilder(" ");
     for (String token = tokenizer.next(); token != null; token = tokenizer.next()) {
       if (token.equals("import")) {
-        var unused = readQualifiedName(tokenizer, part -> {});
+        var unused = readQualifiedName(tokenizer, _ -> {});
       } else {
         tokens.append(token).append(' ');
       }

@@ -21,7 +21,7 @@ public record SourceSpec(String packageName, List<String> files, String api) {
   }
 
   String mainFile() {
-    return files.get(0);
+    return files.getFirst();
   }
 
   boolean isMain(CandidateSource candidate) {

@@ -217,7 +217,7 @@ final class SubmissionCollector {
     }
     if (nestedArchives.size() == 1) {
       // A single archive is opened without a check, so that the student sees any error in it.
-      addEntriesOf(nestedArchives.get(0));
+      addEntriesOf(nestedArchives.getFirst());
       return;
     }
     List<NestedArchive> withMainSource =
@@ -247,7 +247,7 @@ final class SubmissionCollector {
     try {
       unpack(archive, probe);
       return probe.hasMainSource();
-    } catch (RejectedSubmissionException e) {
+    } catch (RejectedSubmissionException _) {
       // Another archive may hold the main source. If none does, this one is reported as unopened.
       return false;
     }

@@ -57,7 +57,7 @@ final class SubmissionEntries {
         case TAR -> TarEntries.read(Channels.newInputStream(packed), collector);
         case TAR_GZ -> TarEntries.readCompressed(Channels.newInputStream(packed), collector);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       throw new RejectedSubmissionException(
           "not a "
               + format.displayName()
@@ -69,7 +69,7 @@ final class SubmissionEntries {
     BasicFileAttributes attributes;
     try {
       attributes = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       throw new RejectedSubmissionException("no such file or directory");
     }
     if (attributes.isSymbolicLink()) {

@@ -16,12 +16,12 @@ public final class Client extends ServiceClient<KvClient> {
 
   /** Queues a put, which replaces the value of a key. */
   public void put(String key, String value) {
-    enqueue(Invoke.of(0, Op.PUT, key, value), result -> {});
+    enqueue(Invoke.of(0, Op.PUT, key, value), _ -> {});
   }
 
   /** Queues an append to the value of a key. */
   public void append(String key, String value) {
-    enqueue(Invoke.of(0, Op.APPEND, key, value), result -> {});
+    enqueue(Invoke.of(0, Op.APPEND, key, value), _ -> {});
   }
 
   /** Queues a get, and returns a handle to its result. */

@@ -177,13 +177,13 @@ public sealed class Service<C> extends LessonNetwork permits Store {
    * @param type such as {@code AddReply.class}
    */
   public <M extends Record> Optional<M> latest(Class<M> type) {
-    return latest(type, any -> true);
+    return latest(type, _ -> true);
   }
 
   /** The latest request or reply of this type that matches a predicate. */
   public <M extends Record> Optional<M> latest(Class<M> type, Predicate<M> matches) {
     SentRecords<?> sent =
-        sentByType.computeIfAbsent(type, any -> new SentRecords<>(supervisor.events(), type));
+        sentByType.computeIfAbsent(type, _ -> new SentRecords<>(supervisor.events(), type));
     Optional<M> found = sent.latest(message -> matches.test(type.cast(message))).map(type::cast);
     // If the test's next expectation fails, the report shows the event that sent this message.
     supervisor

@@ -94,7 +94,7 @@ public final class Storm {
           "a randomized test needs student servers and scripted ones; %s must be some of %s"
               .formatted(studentServers, servers()));
     }
-    this.targetServer = studentServers.get(0);
+    this.targetServer = studentServers.getFirst();
     scriptedServers.keySet().stream().filter(workload::isRival).forEach(rivals::add);
   }
 
@@ -243,7 +243,7 @@ public final class Storm {
 
   /** A reliable channel, except that it drops all messages to this server. */
   private static Channel channelWithDeafServer(int server) {
-    return Channel.reliable().with((m, choices) -> m.to() == server ? Verdict.DROP : Verdict.PASS);
+    return Channel.reliable().with((m, _) -> m.to() == server ? Verdict.DROP : Verdict.PASS);
   }
 
   private boolean onceIn(int times) {
@@ -311,14 +311,14 @@ public final class Storm {
     return switch (random.nextInt(6)) {
       case 0 -> Rule.cut(targetServer, other);
       case 1 -> Rule.cut(other, targetServer);
-      case 2 -> (m, choices) -> m.to() == other ? Verdict.DROP : Verdict.PASS;
+      case 2 -> (m, _) -> m.to() == other ? Verdict.DROP : Verdict.PASS;
       case 3 ->
           Rule.on(
               other,
               targetServer,
               Rule.delay(
                   /* probability= */ 0.7, /* lowMicros= */ 1_000, /* highMicros= */ 490_000));
-      default -> (m, choices) -> isBetween(m, targetServer, other) ? Verdict.DROP : Verdict.PASS;
+      default -> (m, _) -> isBetween(m, targetServer, other) ? Verdict.DROP : Verdict.PASS;
     };
   }
 }

@@ -226,8 +226,7 @@ final class SwarmClientWorkload implements SwarmWorkload {
               node,
               () ->
                   client.enqueue(
-                      Invoke.of(ServiceClient.UNNUMBERED, method.getName(), argument),
-                      result -> {}));
+                      Invoke.of(ServiceClient.UNNUMBERED, method.getName(), argument), _ -> {}));
         }
       }
     }

@@ -38,7 +38,7 @@ public final class Acknowledged<K> {
    */
   public void add(K key, long upTo, Moment now) {
     acknowledgements
-        .computeIfAbsent(key, any -> new HashMap<>())
+        .computeIfAbsent(key, _ -> new HashMap<>())
         .merge(
             now.other(), new Latest(upTo, now), (old, next) -> next.upTo > old.upTo ? next : old);
   }

@@ -114,7 +114,7 @@ final class CandidateCauses {
     }
     Reply reply = run.reply(message).orElse(null);
     suspectReplies
-        .computeIfAbsent(call.get(), key -> new ArrayList<>())
+        .computeIfAbsent(call.get(), _ -> new ArrayList<>())
         .add(new SuspectReply(reply, () -> violation.get().at(message.id(), node)));
   }
 
@@ -138,7 +138,7 @@ final class CandidateCauses {
     return failedOperation(failure, symptom).stream()
         .flatMap(call -> suspectReplies.getOrDefault(call, List.of()).stream())
         .filter(suspect -> suspect.reply() == null || canCause(suspect.reply(), symptom))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(suspect -> suspect.violation().get())
         .map(cause -> reportedAt(cause, Math.max(resultId, cause.at()), failure.severity()))
         .orElse(failure);
@@ -161,7 +161,7 @@ final class CandidateCauses {
     if (symptom instanceof Return result) {
       return run.eventsBefore(result.id(), Invoke.class)
           .filter(call -> call.peer() == result.peer() && call.seq() == result.seq())
-          .reduce((earlier, later) -> later);
+          .reduce((_, later) -> later);
     }
     return Optional.ofNullable(symptom)
         .flatMap(this::operation)

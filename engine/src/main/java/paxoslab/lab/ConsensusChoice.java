@@ -95,9 +95,7 @@ record ConsensusChoice(List<String> offered) {
 
   /** The base to use: the declared one, unless the course offers only others. */
   String baseFor(String declared) {
-    return offered.isEmpty() || offered.contains(declared)
-        ? declared
-        : offered.get(offered.size() - 1);
+    return offered.isEmpty() || offered.contains(declared) ? declared : offered.getLast();
   }
 
   /** True if a course hands out the reference of a protocol instead of teaching it. */
@@ -124,7 +122,7 @@ record ConsensusChoice(List<String> offered) {
     try {
       String text = Files.isRegularFile(file) ? TextDecoder.read(file) : "{}";
       return JsonFile.read(FILE, text, fields -> fields);
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       return JsonFile.read(FILE, "{}", fields -> fields);
     }
   }

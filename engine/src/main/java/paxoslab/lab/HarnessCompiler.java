@@ -85,7 +85,7 @@ public final class HarnessCompiler {
   static Map<String, byte[]> compile(String displayName, List<Path> folders, List<Path> sources) {
     List<Path> jars = jarsIn(folders);
     Map<String, byte[]> classes =
-        runJavac(displayName, folders.get(0), sources, jars, /* sourcePath= */ List.of());
+        runJavac(displayName, folders.getFirst(), sources, jars, /* sourcePath= */ List.of());
     jars.forEach(jar -> classes.putAll(ClassFiles.inJar(jar)));
     return classes;
   }

@@ -158,7 +158,7 @@ public record InstalledLab(
    * causes, and then to the linearizability check.
    */
   public Consumer<TraceEvent> checks(Header header, Consumer<Finding> sink) {
-    return checks(header, sink, configurations -> {});
+    return checks(header, sink, _ -> {});
   }
 
   /**
@@ -213,7 +213,7 @@ public record InstalledLab(
     }
     List<TraceEvent> eventsSoFar = new ArrayList<>();
     List<Law> laws = declaration.laws();
-    LawChecks lawChecks = newLawChecks(laws, header, eventsSoFar, finding -> {});
+    LawChecks lawChecks = newLawChecks(laws, header, eventsSoFar, _ -> {});
     for (TraceEvent event : run) {
       eventsSoFar.add(event);
       lawChecks.on(event);

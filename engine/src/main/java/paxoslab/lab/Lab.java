@@ -122,7 +122,7 @@ public interface Lab {
    * @param arguments the arguments of the call
    */
   default String object(String operation, List<Object> arguments) {
-    return arguments.size() > 1 && arguments.get(0) instanceof String name ? name : "";
+    return arguments.size() > 1 && arguments.getFirst() instanceof String name ? name : "";
   }
 
   /**

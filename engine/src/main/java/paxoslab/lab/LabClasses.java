@@ -87,7 +87,7 @@ public final class LabClasses {
 
   private Map<String, byte[]> compile() {
     Map<String, byte[]> classes = HarnessCompiler.compile(displayPath(), folders, sources);
-    classes.replaceAll((type, bytes) -> RecordMethods.rewrite(bytes));
+    classes.replaceAll((_, bytes) -> RecordMethods.rewrite(bytes));
     return classes;
   }
 

@@ -128,7 +128,7 @@ public final class LabelTemplates {
     boolean hasOneBoolean =
         fields(type).filter(field -> field.getType() == boolean.class).count() == 1;
     if (!omitted.isEmpty() && !(hasOneBoolean && template.contains(" | "))) {
-      String name = omitted.get(0);
+      String name = omitted.getFirst();
       String remedy = hasOneBoolean ? "add \" | \" and the words for false, or {%s}" : "add {%s}";
       throw invalidTemplate(
           "words()", type, template, "also if " + name + " is false; " + remedy.formatted(name));

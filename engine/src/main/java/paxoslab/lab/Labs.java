@@ -151,7 +151,7 @@ public final class Labs {
   static Optional<Sources> referenceBase(@Nullable InstalledLab lab, Path root) {
     LabKit baseKit = lab == null || lab.baseLab() == null ? LabKit.PAXOS : lab.baseLab().kit();
     return ReferencePeers.placeholderSources(baseKit, root)
-        .filter(referenceBase -> runsOnReferenceBase(lab, root.resolve(ConsensusChoice.FILE)));
+        .filter(_ -> runsOnReferenceBase(lab, root.resolve(ConsensusChoice.FILE)));
   }
 
   /**
@@ -160,7 +160,7 @@ public final class Labs {
   public static void tryLoad(Header run, Path root) {
     try {
       find(run, root);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // The project may lack that base, and still have the lab's own labels.
       tryLoad(run.lab(), root);
     }
@@ -170,7 +170,7 @@ public final class Labs {
   public static void tryLoad(String name, Path root) {
     try {
       find(name, root);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // A run can be viewed without its lab, so any failure to load it is ignored.
     }
   }
@@ -186,8 +186,8 @@ public final class Labs {
       Path folder = folders(root).get(name);
       if (folder != null && findLoaded(name).isEmpty()) {
         try {
-          OUTLINES.computeIfAbsent(name, key -> LabOutline.load(folder, OutputFolder.locate(root)));
-        } catch (RuntimeException e) {
+          OUTLINES.computeIfAbsent(name, _ -> LabOutline.load(folder, OutputFolder.locate(root)));
+        } catch (RuntimeException _) {
           // The lab may be laid out so that only all of its sources compile together.
           tryLoad(run, root);
         }
@@ -259,7 +259,6 @@ public final class Labs {
   private static InstalledLab find(String name, Path root, ConsensusChoice bases) {
     Path folder = folder(name, root);
     return LOADED.computeIfAbsent(
-        new CacheKey(folder, bases),
-        key -> LabLoader.load(folder, OutputFolder.locate(root), bases));
+        new CacheKey(folder, bases), _ -> LabLoader.load(folder, OutputFolder.locate(root), bases));
   }
 }

@@ -41,11 +41,11 @@ final class LawMemory {
   }
 
   private List<Maximum> maximaOf(Object key) {
-    return maximaByKey.computeIfAbsent(key, any -> new ArrayList<>());
+    return maximaByKey.computeIfAbsent(key, _ -> new ArrayList<>());
   }
 
   private static void addIfHigher(Moment now, List<Maximum> maxima, long number) {
-    if (maxima.isEmpty() || number > maxima.get(maxima.size() - 1).number) {
+    if (maxima.isEmpty() || number > maxima.getLast().number) {
       maxima.add(new Maximum(number, now));
     }
   }

@@ -127,7 +127,7 @@ record LawViolations(Header header, RunIndex index) {
   /** The nodes that the steps refer to or, in a proof without steps, both ends of each message. */
   private List<Integer> nodes(List<Moment> proof) {
     boolean hasSteps = proof.stream().anyMatch(moment -> moment.asStep().isPresent());
-    Moment violating = proof.get(0);
+    Moment violating = proof.getFirst();
     Set<String> names = new HashSet<>(Set.of(violating.node()));
     for (Moment moment : proof) {
       names.addAll(moment.involvedNodes);
@@ -158,7 +158,7 @@ record LawViolations(Header header, RunIndex index) {
         .eventsBefore(event.id(), Reply.class)
         .filter(reply -> reply.peer() == event.peer())
         .filter(reply -> Messages.name(request(reply).msg()).equals(kind))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(Reply::at)
         .orElse(null);
   }

@@ -40,7 +40,7 @@ final class LeaderLogs<O> {
   List<Place> add(Moment now, Piece<O> piece) {
     List<Place> places = piece.places();
     Map<Integer, Place> log =
-        entriesByTerm.computeIfAbsent(piece.leaderTerm(), term -> new HashMap<>());
+        entriesByTerm.computeIfAbsent(piece.leaderTerm(), _ -> new HashMap<>());
     Place previous = null;
     for (Place place : places) {
       log.put(place.index(), place);
@@ -52,7 +52,7 @@ final class LeaderLogs<O> {
     }
     for (int i = 0; i < piece.operations().size(); i++) {
       entriesByOperation
-          .computeIfAbsent(piece.operations().get(i), operation -> new HashMap<>())
+          .computeIfAbsent(piece.operations().get(i), _ -> new HashMap<>())
           .putIfAbsent(places.get(i + 1), now);
     }
     lastEntryByTerm.merge(piece.leaderTerm(), piece.last(), Place::maxByIndex);
@@ -99,6 +99,6 @@ final class LeaderLogs<O> {
   /** A leader's log up to the last entry that it has sent; empty if only a part is known. */
   List<Place> wholeLog(int leaderTerm) {
     List<Place> log = entriesUpTo(lastEntryByTerm.getOrDefault(leaderTerm, Place.BEFORE_FIRST));
-    return log.isEmpty() || log.get(0).index() == 1 ? log : List.of();
+    return log.isEmpty() || log.getFirst().index() == 1 ? log : List.of();
   }
 }

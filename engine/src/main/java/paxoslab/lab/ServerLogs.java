@@ -89,7 +89,7 @@ public final class ServerLogs<O> {
     Place last() {
       return terms.isEmpty()
           ? previous
-          : new Place(previous.index() + terms.size(), terms.get(terms.size() - 1));
+          : new Place(previous.index() + terms.size(), terms.getLast());
     }
   }
 
@@ -219,7 +219,7 @@ public final class ServerLogs<O> {
   }
 
   private void countAsSeen(Moment now, Place place) {
-    timesSeen.computeIfAbsent(now.node(), key -> new HashMap<>()).merge(place, 1, Integer::sum);
+    timesSeen.computeIfAbsent(now.node(), _ -> new HashMap<>()).merge(place, 1, Integer::sum);
   }
 
   /** Records that a server has stored none of the entries in a message. */
@@ -228,7 +228,7 @@ public final class ServerLogs<O> {
     piece.places().stream()
         .skip(1) // The previous entry isn't in the message.
         .forEach(
-            place -> counts.computeIfPresent(place, (key, times) -> times > 1 ? times - 1 : null));
+            place -> counts.computeIfPresent(place, (_, times) -> times > 1 ? times - 1 : null));
   }
 
   private void onReplySent(Moment now, Piece<O> piece, boolean ok) {
@@ -285,7 +285,7 @@ public final class ServerLogs<O> {
   }
 
   private Map<Place, Moment> arrivalsAt(String server) {
-    return arrivals.computeIfAbsent(server, key -> new HashMap<>());
+    return arrivals.computeIfAbsent(server, _ -> new HashMap<>());
   }
 
   private Set<Place> entriesSeenBy(String server) {

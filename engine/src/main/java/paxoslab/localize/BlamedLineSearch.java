@@ -82,7 +82,7 @@ final class BlamedLineSearch {
             || event instanceof TraceEvent.Reply
             || event instanceof TraceEvent.Disk;
     Stream<TraceEvent> cause =
-        run.index.event(event.cause()).filter(any -> isNodesAction && maxDepth > 0).stream();
+        run.index.event(event.cause()).filter(_ -> isNodesAction && maxDepth > 0).stream();
     return Stream.concat(
         Stream.of(event.id()), cause.flatMap(earlier -> causes(earlier, run, maxDepth - 1)));
   }
@@ -112,7 +112,7 @@ final class BlamedLineSearch {
    * none does, the student probably omitted a comparison, and the last of them is the closest line.
    */
   private Optional<Location> decidingCondition() {
-    int first = turns.get(0);
+    int first = turns.getFirst();
     List<?> originalOutcome = outcome(effectsUntilSynced(node.turnsUpTo(first)));
     List<Effect.Located> deciding =
         node.inversions()
@@ -120,7 +120,7 @@ final class BlamedLineSearch {
             .filter(trial -> differs(effectsUntilSynced(trial.turns()), originalOutcome))
             .map(InversionSearch.Trial::location)
             .toList();
-    Optional<Effect.Located> last = deciding.stream().reduce((earlier, later) -> later);
+    Optional<Effect.Located> last = deciding.stream().reduce((_, later) -> later);
     return firstMatchingClue(deciding.stream().flatMap(location -> location.stack().stream()))
         .or(() -> last.map(Effect.Located::at).map(Location::withoutMethod));
   }
@@ -128,7 +128,7 @@ final class BlamedLineSearch {
   /** The effects of the last turn, and of the turns that complete its disk syncs. */
   private List<Effect> effectsUntilSynced(List<IsolatedPeer.Turn> before) {
     List<IsolatedPeer.Turn> turns = new ArrayList<>(before);
-    long now = turns.get(turns.size() - 1).nowMicros();
+    long now = turns.getLast().nowMicros();
     List<Effect> effects = new ArrayList<>(node.lastTurnEffects(turns));
     for (int i = 0; i < effects.size() && turns.size() < before.size() + MAX_SYNCS; i++) {
       if (effects.get(i) instanceof Effect.DiskSync sync) {
@@ -149,7 +149,7 @@ final class BlamedLineSearch {
   /** For a reply, whether it is a rejection; for any other step, the values that it writes. */
   private List<?> outcome(List<Effect> effects) {
     if (event instanceof TraceEvent.Reply
-        && node.inputOf(turns.get(0)).stimulus() instanceof Stimulus.Deliver request) {
+        && node.inputOf(turns.getFirst()).stimulus() instanceof Stimulus.Deliver request) {
       return ofType(effects, Effect.SendReply.class)
           .filter(reply -> reply.delivery() == request.delivery())
           .map(reply -> StoreText.isRejection(reply.reply()))

@@ -116,7 +116,7 @@ final class CauseRanking {
           // A done number was sent with a wrong sender or value.
           candidate(
               violates(Rules.MIN_PROGRESS),
-              run -> run.blameEarlierFinding(Rules.DONE_HONEST, any -> true)),
+              run -> run.blameEarlierFinding(Rules.DONE_HONEST, _ -> true)),
           // A done number is missing or ignored.
           diagnosedBy(violates(Rules.MIN_PROGRESS), StoppedRun::diagnoseMissingDone),
           // A client's operation is held up, by the client or by a server.

@@ -42,7 +42,7 @@ final class DecisiveReply {
         replies.stream()
             .filter(reply -> suffices(node, reply, wrongRequest))
             .findFirst()
-            .orElse(replies.get(0));
+            .orElse(replies.getFirst());
     List<Integer> laterReplies =
         replies.stream().map(Step::event).filter(id -> id > decisive.event()).toList();
     return finding

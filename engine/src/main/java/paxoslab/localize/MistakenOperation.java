@@ -45,8 +45,8 @@ final class MistakenOperation {
     return operations.stream()
         .filter(operation -> operation.isCompleteBy(run.finding.at()))
         .filter(operation -> operation.result().id() == run.finding.at())
-        .flatMap(operation ->
-            operation.receivedReplies().stream().reduce((earlier, later) -> later).stream())
+        .flatMap(
+            operation -> operation.receivedReplies().stream().reduce((_, later) -> later).stream())
         .flatMap(wrongReply ->
             run.index.request(wrongReply).stream()
                 .map(request -> new MistakenOperation(run, wrongReply, request)))
@@ -65,8 +65,8 @@ final class MistakenOperation {
         .filter(reply -> reply.from() == wrongReply.from() && reply.id() < wrongReply.id())
         .filter(
             reply -> hasSameClientAndOpId(requestOf(reply)) || reply.msg().equals(wrongReply.msg()))
-        .reduce((earlier, later) -> later)
-        .filter(reply -> repliesDifferentlyToNewOpId())
+        .reduce((_, later) -> later)
+        .filter(_ -> repliesDifferentlyToNewOpId())
         .map(this::describeMixUp);
   }
 

@@ -65,7 +65,7 @@ final class RepairSearch {
       return Optional.empty();
     }
     // Of two lines, the one that runs later is closer to the failure.
-    Location line = lines.get(lines.size() - 1);
+    Location line = lines.getLast();
     if (!isNewSearch && !passes(test, points, line)) {
       // The repair was found in another test, and doesn't fix this one. Attach its line without
       // claiming a fix, so that the report groups both failures.

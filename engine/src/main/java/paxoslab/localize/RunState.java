@@ -97,7 +97,7 @@ record RunState(
     return world
         .loops
         .loopingRequest(busiest.node)
-        .filter(send -> busiest.mostlySends())
+        .filter(_ -> busiest.mostlySends())
         .map(send -> blameRepeatedRequest(finding, send))
         .orElse(finding);
   }

@@ -271,7 +271,7 @@ final class StallReport {
   private Finding explainByTasks(Finding withTaskList, List<StalledTask> tasks) {
     Set<Integer> evidence = new TreeSet<>(finding.evidence());
     tasks.stream()
-        .filter(task -> task.relevance() != Relevance.UNRELATED_WORK || task == tasks.get(0))
+        .filter(task -> task.relevance() != Relevance.UNRELATED_WORK || task == tasks.getFirst())
         .limit(MAX_TASKS_IN_EVIDENCE)
         .flatMap(task -> task.evidence(index).stream())
         .forEach(event -> evidence.add(event.id()));
@@ -286,10 +286,10 @@ final class StallReport {
     }
     if (isStuck(finding)) {
       return result.withNote(result.where(), "nothing has completed this future");
-    } else if (tasks.isEmpty() || !isInvolved(tasks.get(0))) {
+    } else if (tasks.isEmpty() || !isInvolved(tasks.getFirst())) {
       return result;
     }
-    StalledTask task = tasks.get(0);
+    StalledTask task = tasks.getFirst();
     result = result.shownBy(result.evidence(), lineToReport(task, result.where()));
     result = result.withNotes(task.note(run.name(node)).stream().toList());
     return sleepsTooLong(task) ? blameSleep(result, task) : result;
@@ -304,7 +304,7 @@ final class StallReport {
         if (task.state() == State.SLEEP && !task.stack().isEmpty() && task.since() > latestMicros) {
           latestMicros = task.since();
           result =
-              duel.shownBy(duel.evidence(), task.stack().get(0))
+              duel.shownBy(duel.evidence(), task.stack().getFirst())
                   .withNotes(List.of(new WaitText(run.name(peer), task).note()));
         }
       }

@@ -140,7 +140,7 @@ final class StoppedRun {
         instance != TraceEvent.NONE
             && RunIndex.eventsOfType(events, TraceEvent.MinIs.class)
                 .anyMatch(min -> min.number() > instance);
-    return blameEarlierFinding(Rules.MIN_BOUND, any -> isForgotten);
+    return blameEarlierFinding(Rules.MIN_BOUND, _ -> isForgotten);
   }
 
   /** Finds an earlier warning about a request for the same instance. */
@@ -239,7 +239,7 @@ final class StoppedRun {
         finding.saying(
             diagnosis.text() + ". " + finding.sentence().withFullStop(), diagnosis.steps());
     List<Integer> evidence = diagnosis.evidence();
-    int event = evidence.isEmpty() ? finding.at() : evidence.get(evidence.size() - 1);
+    int event = evidence.isEmpty() ? finding.at() : evidence.getLast();
     explained =
         explained
             .at(event, diagnosis.peer())

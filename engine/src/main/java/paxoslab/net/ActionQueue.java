@@ -50,7 +50,7 @@ final class ActionQueue<A> {
         if (posted != null) {
           return posted;
         }
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         // An interrupted task may have left the flag set; nothing interrupts this wait itself.
       }
     }

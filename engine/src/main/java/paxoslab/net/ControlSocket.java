@@ -59,7 +59,7 @@ public final class ControlSocket implements Closeable {
     try {
       new Socket(InetAddress.getLoopbackAddress(), port(folder)).close();
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The run has ended, or its launcher was killed and left the file behind.
       return false;
     }
@@ -114,7 +114,7 @@ public final class ControlSocket implements Closeable {
         if (launcher.token.equals(in.readLine())) {
           write(caller, handle(String.valueOf(in.readLine())) + "\n");
         }
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The caller is gone; or this socket is closed, and the loop ends.
       }
     }

@@ -107,7 +107,7 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
     String value;
     try {
       value = decodeUtf8(body);
-    } catch (CharacterCodingException e) {
+    } catch (CharacterCodingException _) {
       return lineResponse(400, "a value is text in UTF-8; this one is not");
     }
     // HTTP allows a whole URL as the target; reduce "http://localhost:8000/key" to "/key".
@@ -119,7 +119,7 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
     try {
       // The server has made one character of each byte. URI.getPath would accept invalid UTF-8.
       path = decodeUtf8(new PercentCodec().decode(target.getBytes(StandardCharsets.ISO_8859_1)));
-    } catch (CharacterCodingException | DecoderException e) {
+    } catch (CharacterCodingException | DecoderException _) {
       return lineResponse(400, "a key is text in UTF-8; this one is not");
     }
     // HEAD is a GET whose response body is left out when it is written.
@@ -159,8 +159,8 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
               /* value= */ null,
               stored ->
                   stored.isEmpty() ? lineResponse(404, "no value") : new Response(200, stored));
-      case "PUT" -> execute(Stimulus.Op.PUT, key, value, unused -> lineResponse(200, "ok"));
-      case "POST" -> execute(Stimulus.Op.APPEND, key, value, unused -> lineResponse(200, "ok"));
+      case "PUT" -> execute(Stimulus.Op.PUT, key, value, _ -> lineResponse(200, "ok"));
+      case "POST" -> execute(Stimulus.Op.APPEND, key, value, _ -> lineResponse(200, "ok"));
       default -> lineResponse(405, "a store knows GET, HEAD, PUT, and POST, which appends");
     };
   }
@@ -182,12 +182,12 @@ record HttpApi(Reactor reactor, boolean isStore, int port, long timeoutMillis) {
   private <T> Response await(CompletableFuture<T> result, Function<T, Response> toResponse) {
     try {
       return toResponse.apply(result.get(timeoutMillis, TimeUnit.MILLISECONDS));
-    } catch (TimeoutException e) {
+    } catch (TimeoutException _) {
       String text =
           "no reply for %d s: is a majority alive, and connected to this"
               + " server?\nThe operation may still take effect.";
       return lineResponse(504, text.formatted(timeoutMillis / 1000));
-    } catch (InterruptedException | ExecutionException e) {
+    } catch (InterruptedException | ExecutionException _) {
       Thread.currentThread().interrupt();
       return lineResponse(503, "this server is stopping");
     }

@@ -34,7 +34,7 @@ record MaelstromMessage(String src, @Nullable String dest, JsonObject body) {
         return Optional.of(new MaelstromMessage(src.getAsString(), dest, body));
       }
       return Optional.empty();
-    } catch (JsonParseException notJson) {
+    } catch (JsonParseException _) {
       return Optional.empty();
     }
   }

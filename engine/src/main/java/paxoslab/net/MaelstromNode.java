@@ -84,7 +84,7 @@ public final class MaelstromNode implements Reactor.Transport {
                 node,
                 /* number= */ node,
                 new SecureRandom().nextLong()),
-            entry -> {}, // Nothing is logged to disk.
+            _ -> {}, // Nothing is logged to disk.
             () -> (System.nanoTime() - startNanos) / 1000,
             this);
   }
@@ -162,7 +162,7 @@ public final class MaelstromNode implements Reactor.Transport {
               message,
               Stimulus.Op.APPEND,
               RegisterLog.write(message.field("value")),
-              unused -> send(message.reply(nodeId, newBody("write_ok"))));
+              _ -> send(message.reply(nodeId, newBody("write_ok"))));
       case "cas" -> compareAndSet(message);
       default -> {
         if (message.body().has(ENVELOPE_FIELD)) {
@@ -182,7 +182,7 @@ public final class MaelstromNode implements Reactor.Transport {
         message,
         Stimulus.Op.APPEND,
         RegisterLog.compareAndSet(id, message.field("from"), message.field("to")),
-        unused ->
+        _ ->
             reactor
                 .submit(Stimulus.Op.GET, key, /* value= */ null)
                 .ifPresentOrElse(

@@ -57,7 +57,7 @@ final class ServerLinks implements Reactor.Transport, Closeable {
     this.socket = new ServerSocket(0, servers, InetAddress.getLoopbackAddress());
     this.token = token.getBytes(StandardCharsets.US_ASCII);
     this.links = new Link[servers];
-    Arrays.setAll(links, node -> new Link());
+    Arrays.setAll(links, _ -> new Link());
   }
 
   int port() {
@@ -102,7 +102,7 @@ final class ServerLinks implements Reactor.Transport, Closeable {
           reactor.recordDrop(next.envelope, Why.DEAD);
         }
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -121,7 +121,7 @@ final class ServerLinks implements Reactor.Transport, Closeable {
         out.write(envelope);
         out.flush();
         return true;
-      } catch (IOException e) {
+      } catch (IOException _) {
         close(link);
       }
     }
@@ -145,7 +145,7 @@ final class ServerLinks implements Reactor.Transport, Closeable {
       if (link.out != null) {
         link.out.close();
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The connection was already broken, which is why it is being closed.
     }
     link.out = null;
@@ -164,7 +164,7 @@ final class ServerLinks implements Reactor.Transport, Closeable {
       try {
         Socket caller = socket.accept();
         Daemons.start("paxoslab-receive", () -> receiveLoop(caller, reactor));
-      } catch (IOException e) {
+      } catch (IOException _) {
         // The caller will try again.
       }
     }
@@ -184,7 +184,7 @@ final class ServerLinks implements Reactor.Transport, Closeable {
         }
         reactor.receive(Envelope.CODEC.decode(in.readNBytes(length)));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The other process is gone, or truncated a message. Its server will retry.
     }
   }

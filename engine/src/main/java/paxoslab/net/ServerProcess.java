@@ -85,7 +85,7 @@ final class ServerProcess {
           replies.add(line);
         }
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The process is gone.
     }
     replies.add(reasonSuffix);
@@ -99,7 +99,7 @@ final class ServerProcess {
       out.write(command + "\n");
       out.flush();
       return true;
-    } catch (IOException e) {
+    } catch (IOException _) {
       return false;
     }
   }
@@ -110,7 +110,7 @@ final class ServerProcess {
       if (reply != null) {
         return reply;
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     throw new IOException(

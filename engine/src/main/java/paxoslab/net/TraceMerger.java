@@ -127,7 +127,7 @@ final class TraceMerger {
   }
 
   private void addServerNodes() {
-    Incarnation first = logs.get(0).reader.incarnation;
+    Incarnation first = logs.getFirst().reader.incarnation;
     for (String name : first.knownNodes(Incarnation.SERVER_HOST).names()) {
       nodes.add(new Node(name, first.store() ? Node.SERVER : Node.PEER));
     }

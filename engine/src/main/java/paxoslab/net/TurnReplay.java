@@ -53,8 +53,7 @@ public final class TurnReplay implements Conductor {
     for (Path file : RunFolder.turnFiles(folder)) {
       TurnFile.Reader reader = new TurnFile.Reader(file);
       if (total.identical && reader.incarnation.node() == node) {
-        Reactor server =
-            new Reactor(solution, reader.incarnation, entry -> {}, () -> 0, (to, envelope) -> {});
+        Reactor server = new Reactor(solution, reader.incarnation, _ -> {}, () -> 0, (_, _) -> {});
         Outcome outcome = server.restore(reader);
         total = new Outcome(total.turns + outcome.turns, outcome.identical);
       }

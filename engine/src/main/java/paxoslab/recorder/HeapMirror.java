@@ -270,7 +270,7 @@ final class HeapMirror {
     reading = true;
     try {
       return reader.read(object, mirror.layout);
-    } catch (StudentMethodReached | ConcurrentModificationException | IllegalStateException e) {
+    } catch (StudentMethodReached | ConcurrentModificationException | IllegalStateException _) {
       // A view that needs the student's comparator or iterator, or whose collection has changed.
       return new Content(List.of(), Tape.NONE);
     } finally {
@@ -297,7 +297,7 @@ final class HeapMirror {
       Mirror mirror = (Mirror) reference;
       mirror.slots = List.of();
       mirrors.computeIfPresent(
-          mirror.hash, (hash, first) -> first == mirror ? first.nextWithSameHash : first);
+          mirror.hash, (_, first) -> first == mirror ? first.nextWithSameHash : first);
     }
   }
 }

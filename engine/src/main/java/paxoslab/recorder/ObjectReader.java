@@ -95,7 +95,7 @@ final class ObjectReader {
     Layout cached = layouts.get(object.getClass());
     return cached != null
         ? cached
-        : layouts.computeIfAbsent(object.getClass(), unused -> newLayout(object));
+        : layouts.computeIfAbsent(object.getClass(), _ -> newLayout(object));
   }
 
   private Layout newLayout(Object object) {

@@ -47,7 +47,7 @@ public final class TapeRecorder {
             stage, traced, input.nodes(), input.node(), input.seed(), recorder.tracer);
     try {
       IsolatedPeer.replay(stage, host, recorder::turns);
-    } catch (StuckTaskException e) {
+    } catch (StuckTaskException _) {
       // The original run got stuck too, and the lines recorded so far show where.
       recorder.tracer.abandonTurn();
     }

@@ -247,7 +247,7 @@ final class TapeTracer implements TaskTracer {
     if (stack.isEmpty()) {
       actionsInTurn = 0;
     }
-    if (inTurn && (roots.size() != 1 || roots.get(0) != machine)) {
+    if (inTurn && (roots.size() != 1 || roots.getFirst() != machine)) {
       roots.clear();
       addRoot(machine);
     }
@@ -285,7 +285,7 @@ final class TapeTracer implements TaskTracer {
   }
 
   private Frame top() {
-    return stack.get(stack.size() - 1);
+    return stack.getLast();
   }
 
   /**

@@ -61,7 +61,7 @@ public final class BaseComparison {
     if (!suspectTests.containsAll(tests)) {
       return Optional.empty();
     }
-    LessonMethod first = tests.get(0);
+    LessonMethod first = tests.getFirst();
     String subject = tests.size() == 1 ? first.id() + " passes" : "Its tests pass";
     return Optional.of(
         "%s with --base reference, so the cause may be in your %s."

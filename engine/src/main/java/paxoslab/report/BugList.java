@@ -174,7 +174,7 @@ record BugList(
     List<Mistake> bugs = grading.mistakes();
     String advice = "";
     if (bugs.stream().allMatch(Mistake::isUnwritten)) {
-      advice = " " + grading.results().get(0).lesson().guide() + " says where to begin.";
+      advice = " " + grading.results().getFirst().lesson().guide() + " says where to begin.";
     } else if (bugs.size() > 1) {
       advice = " Begin with the first.";
     }

@@ -80,7 +80,7 @@ public record FailedTests(Path file) {
     for (Failure failure : read()) {
       LessonMethod test = byKey.get(failure.test);
       if (test != null && failure.solution.equals(solution)) {
-        seeds.computeIfAbsent(test, any -> new ArrayList<>()).add(failure.seed);
+        seeds.computeIfAbsent(test, _ -> new ArrayList<>()).add(failure.seed);
       }
     }
     return seeds;
@@ -106,7 +106,7 @@ public record FailedTests(Path file) {
               .filter(Matcher::matches)
               .map(Failure::of)
               .toList());
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return new LinkedHashSet<>();
     }
   }

@@ -83,9 +83,9 @@ record GradedFile(RunAgain paths, CodeLines code) {
     return matches.isEmpty()
         ? ""
         : GRADED_LABEL
-            + matches.get(0)
+            + matches.getFirst()
             + "\n"
-            + describeUngradedCopies(matches.get(0), text, folder);
+            + describeUngradedCopies(matches.getFirst(), text, folder);
   }
 
   /**
@@ -121,7 +121,7 @@ record GradedFile(RunAgain paths, CodeLines code) {
     try {
       Path solutionPath = paths.directory().resolve(paths.solution()).normalize();
       return Files.exists(solutionPath) ? solutionPath : null;
-    } catch (InvalidPathException e) {
+    } catch (InvalidPathException _) {
       return null;
     }
   }
@@ -129,7 +129,7 @@ record GradedFile(RunAgain paths, CodeLines code) {
   private static String readOrEmpty(Path file) {
     try {
       return TextDecoder.read(file);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return ""; // Skip a file that is gone.
     }
   }

@@ -49,14 +49,14 @@ public record LastPoints(Path file) {
       Content content = GSON.fromJson(Files.readString(file), Content.class);
       boolean isSameSolution = content != null && solution.equals(content.solution);
       return isSameSolution && content.earned != null ? content.earned : Map.of();
-    } catch (NoSuchFileException | JsonParseException e) {
+    } catch (NoSuchFileException | JsonParseException _) {
       return Map.of(); // The report then omits the comparison.
     }
   }
 
   /** Test ids are unique only within a lab. */
   private static String key(LessonResult result) {
-    return result.runs().get(0).trace().header().lab() + "/" + result.lesson().id();
+    return result.runs().getFirst().trace().header().lab() + "/" + result.lesson().id();
   }
 
   private static String describeDrop(Map<String, Integer> before, Grading grading) {

@@ -60,7 +60,7 @@ public record SafetyVerdict(List<String> violatedRules, int share, int earnedByT
     String violation =
         "Unsafe: a run violates the rule \"%s\"%s."
             .formatted(
-                violatedRules.get(0),
+                violatedRules.getFirst(),
                 others == 0 ? "" : " (and " + Phrases.count(others, "more safety rule") + ")");
     if (share == NO_LIMIT) {
       return violation;

@@ -151,7 +151,8 @@ public record WhyFile(Path file) {
       }
     }
     Map<String, String> traceFiles = traceFilesByTestIds(bugsAndFailedTests, report);
-    String lab = ran.isEmpty() ? "" : grading.results().get(0).runs().get(0).trace().header().lab();
+    String lab =
+        ran.isEmpty() ? "" : grading.results().getFirst().runs().getFirst().trace().header().lab();
     String fullReport = ran.isEmpty() ? "" : report.everything(grading);
     Map<String, List<String>> hintsByBug = report.steps(grading);
     write(
@@ -283,7 +284,7 @@ public record WhyFile(Path file) {
         throw new JsonParseException("a field is missing");
       }
       return Optional.of(content);
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       return Optional.empty();
     } catch (JsonParseException e) {
       throw new IOException(

@@ -62,7 +62,9 @@ record CopiedValueSearch(LessonRunFactory runs, Effort effort, LessonMethod test
     }
     // A report quotes lines only below a line that it names.
     Finding located =
-        failure.line() == null ? failure.shownBy(failure.evidence(), notes.get(0).line()) : failure;
+        failure.line() == null
+            ? failure.shownBy(failure.evidence(), notes.getFirst().line())
+            : failure;
     return located.withNotes(notes);
   }
 
@@ -87,9 +89,9 @@ record CopiedValueSearch(LessonRunFactory runs, Effort effort, LessonMethod test
     LessonRun run =
         runs.newReplay(test, trace.header().seed(), trace.choiceValues(), maxEvents)
             .withEffortMeter(effort::chargeExplanation);
-    run.execute((input, nextEvent) ->
+    run.execute((input, _) ->
         turnsByNode
-            .computeIfAbsent(input.node(), node -> new ArrayList<>())
+            .computeIfAbsent(input.node(), _ -> new ArrayList<>())
             .add(new IsolatedPeer.Turn(input.nowMicros(), input.stimulus())));
     Map<Location, Integer> nodesByLine = new LinkedHashMap<>();
     turnsByNode.forEach((node, turns) -> {

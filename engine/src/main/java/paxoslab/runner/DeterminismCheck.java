@@ -126,7 +126,7 @@ final class DeterminismCheck {
             .map(TraceEvent::at)
             .filter(Objects::nonNull)
             .findFirst()
-            .orElse(suspects.isEmpty() ? null : suspects.get(0).at());
+            .orElse(suspects.isEmpty() ? null : suspects.getFirst().at());
     List<Integer> evidence = firstEvent.map(event -> List.of(event.id())).orElse(List.of());
     int peer = firstEvent.or(() -> secondEvent).map(TraceEvent::peer).orElse(TraceEvent.NONE);
     return Finding.of(HostRules.DETERMINISTIC, text)

@@ -81,7 +81,7 @@ public final class FailureShortener {
     LessonResult shortened;
     try {
       shortened = runner.quietly(() -> shrink(runner, result, failing));
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       shortened = result; // The original run shows the bug too.
     }
     // A run that is too long to search leaves the bug to its next test.

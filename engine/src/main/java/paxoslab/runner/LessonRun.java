@@ -81,7 +81,7 @@ final class LessonRun implements ReplayableRun {
   // Options, which are set before the run.
   private @Nullable ObjIntConsumer<RecordedStimulus> listener;
   private final List<Stimulus> mutations = new ArrayList<>();
-  private LongConsumer effortMeter = cost -> {};
+  private LongConsumer effortMeter = _ -> {};
   private boolean skipsLongStalls;
 
   // Observations, which are available after the run.
@@ -151,7 +151,7 @@ final class LessonRun implements ReplayableRun {
   @Override
   public List<RecordedStimulus> record(int node) {
     List<RecordedStimulus> received = new ArrayList<>();
-    execute((stimulus, nextEvent) -> {
+    execute((stimulus, _) -> {
       if (stimulus.node() == node) {
         received.add(stimulus);
       }
@@ -262,7 +262,7 @@ final class LessonRun implements ReplayableRun {
     }
     if (!solution.refusals().isEmpty()) {
       List<String> reasons = solution.refusals().stream().map(Object::toString).toList();
-      Location firstForbiddenLine = solution.refusals().get(0).at();
+      Location firstForbiddenLine = solution.refusals().getFirst().at();
       return Finding.of(HostRules.REFUSED, String.join("; ", reasons))
           .with(Facts.NONE.withValues(reasons, /* newExpected= */ List.of()))
           .shownBy(/* events= */ List.of(), firstForbiddenLine);
@@ -365,7 +365,7 @@ final class LessonRun implements ReplayableRun {
       return supervisor.finding(HostRules.RUN_LIMITS, e.getMessage() + exceptions.lineOfTest(e));
     } catch (LostHostException e) {
       return HostViolations.ofLostProcess(e, world);
-    } catch (RunAbandoned e) {
+    } catch (RunAbandoned _) {
       return null;
     } catch (AssertionError e) {
       // A partial run omits steps or messages, so the test's own expectations need not hold.

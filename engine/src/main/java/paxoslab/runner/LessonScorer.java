@@ -107,7 +107,7 @@ final class LessonScorer {
     if (lab != null
         && result.passed()
         && !worked
-        && !serviceWorksByLab.computeIfAbsent(lab.name(), name -> serviceWorks(lab))) {
+        && !serviceWorksByLab.computeIfAbsent(lab.name(), _ -> serviceWorks(lab))) {
       return new LessonResult(
           test, finishedRuns.stream().map(run -> run.with(SERVICE_DOES_NOTHING)).toList());
     }

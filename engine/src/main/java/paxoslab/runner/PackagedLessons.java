@@ -40,7 +40,7 @@ final class PackagedLessons extends URLClassLoader {
       return classes;
     }
     PackagedLessons loader =
-        LOADERS.computeIfAbsent(classes.get(0), first -> new PackagedLessons(harness, first));
+        LOADERS.computeIfAbsent(classes.getFirst(), first -> new PackagedLessons(harness, first));
     return classes.stream().<Class<?>>map(loader::loadFromJar).toList();
   }
 

@@ -149,7 +149,7 @@ final class ParallelJobs {
           int job = threads.size();
           threads.add(Daemons.start("paxoslab-job-" + job, () -> runJob(job)));
         }
-      } catch (OutOfMemoryError e) {
+      } catch (OutOfMemoryError _) {
         // The system allows no more threads, so fewer jobs do the work.
       }
     }
@@ -163,7 +163,7 @@ final class ParallelJobs {
     while (job.isAlive()) {
       try {
         job.join();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         interrupted = true;
         endBatch();
       }
@@ -182,7 +182,7 @@ final class ParallelJobs {
       for (RunPlan.Run run = takeNextRun(); run != null; run = takeNextRun()) {
         recordResult(run, execute(runs, run));
       }
-    } catch (RuntimeException | Error e) {
+    } catch (RuntimeException | Error _) {
       // The runner will repeat the run alone. If the error is the run's own, it recurs there.
       endBatch();
     }

@@ -167,7 +167,7 @@ final class ReplayExplainer {
   private Finding searchOrKeep(Finding unexplained, Supplier<Finding> search) {
     try {
       return withSource(runs.quietly(search), runs.solution());
-    } catch (BudgetSpentException e) {
+    } catch (BudgetSpentException _) {
       return withSource(unexplained, runs.solution());
     }
   }

@@ -121,9 +121,9 @@ record BoundedWait(
     Map<Integer, BitSet> responders = new HashMap<>();
     for (TraceEvent event : events.subList(from, events.size())) {
       if (event instanceof TraceEvent.Send send) {
-        recipients.computeIfAbsent(send.from(), peer -> new BitSet()).set(send.to());
+        recipients.computeIfAbsent(send.from(), _ -> new BitSet()).set(send.to());
       } else if (event instanceof TraceEvent.DeliverReply reply) {
-        responders.computeIfAbsent(reply.to(), peer -> new BitSet()).set(reply.from());
+        responders.computeIfAbsent(reply.to(), _ -> new BitSet()).set(reply.from());
       }
     }
     return recipients.values().stream().anyMatch(others -> 2 * others.cardinality() > peers)

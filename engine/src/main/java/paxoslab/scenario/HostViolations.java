@@ -69,7 +69,7 @@ public final class HostViolations {
         .filter(task -> task.sinceMicros() == nowMicros)
         .map(WaitingTask::at)
         .filter(Objects::nonNull)
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .orElse(null);
   }
 

@@ -24,7 +24,7 @@ public final class LastRead {
   private final RunIndex index;
 
   /** Identifies the event. It is looked up only after a failure, because tests read very often. */
-  private Predicate<TraceEvent> matchesReadEvent = any -> false;
+  private Predicate<TraceEvent> matchesReadEvent = _ -> false;
 
   /** The run's length at the read. The read is outdated once the run has more events. */
   private int eventCountAtRead;
@@ -46,7 +46,7 @@ public final class LastRead {
 
   /** Records that the test has read something other than an event, or has found nothing. */
   public void clear() {
-    recordRead(any -> false);
+    recordRead(_ -> false);
   }
 
   /** Records that a scripted node is about to send a request, whose outcome the test will check. */
@@ -79,7 +79,7 @@ public final class LastRead {
     boolean isState = read instanceof TraceEvent.PeerAnswer;
     boolean isOutdated =
         since.stream().anyMatch(ActiveFaults::isNetworkEvent)
-            || (isState && since.get(since.size() - 1).t() > read.t());
+            || (isState && since.getLast().t() > read.t());
     return isOutdated ? failed.at() : read.id();
   }
 

@@ -57,7 +57,7 @@ final class StepSelector {
       String key = Choices.SKIP + '/' + kind.name().toLowerCase(Locale.ROOT) + '/' + name;
       skipping =
           parts
-              .computeIfAbsent(kind, any -> new LinkedHashMap<>())
+              .computeIfAbsent(kind, _ -> new LinkedHashMap<>())
               .computeIfAbsent(key, choices::skips);
     }
     try {

@@ -110,7 +110,7 @@ public record TwinCheck(World world, Supervisor supervisor) {
     return failure.evidence().stream()
         .flatMap(id -> index.event(id).stream())
         .filter(event -> event instanceof TraceEvent.Reply reply && reply.to() == failure.peer())
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(TraceEvent::peer)
         .orElse(TraceEvent.NONE);
   }

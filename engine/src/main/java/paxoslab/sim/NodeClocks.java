@@ -49,7 +49,7 @@ final class NodeClocks {
     lastActiveNode = -1;
     while (lastActiveNode != node) {
       List<Agenda.Due> timers = world.agenda.timersOf(node);
-      long jump = timers.isEmpty() ? 0 : timers.get(0).time() - world.now();
+      long jump = timers.isEmpty() ? 0 : timers.getFirst().time() - world.now();
       if (jump <= 0 || aheadMicros[node] + jump > limit) {
         return;
       }

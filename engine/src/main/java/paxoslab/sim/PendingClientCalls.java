@@ -11,7 +11,7 @@ import paxoslab.host.Stimulus;
 final class PendingClientCalls {
   private final Journal journal;
   private final Map<Integer, Stimulus.Invoke> pendingByClient = new HashMap<>();
-  private Consumer<Completion> listener = completion -> {};
+  private Consumer<Completion> listener = _ -> {};
 
   PendingClientCalls(Journal journal) {
     this.journal = journal;

@@ -102,7 +102,7 @@ public final class PollingMeter {
   void onWakeUp(int node, int timer, int event, List<Effect> turn) {
     Integer streak = streaks.isEmpty() ? null : streaks.remove(new Timer(node, timer));
     List<Effect> effects = Effect.withoutOutput(turn);
-    if (effects.size() != 1 || !(effects.get(0) instanceof Effect.SetTimer sleep)) {
+    if (effects.size() != 1 || !(effects.getFirst() instanceof Effect.SetTimer sleep)) {
       return;
     }
     boolean isSlow = sleep.micros() >= MIN_CHEAP_SLEEP_MICROS;
@@ -130,7 +130,7 @@ public final class PollingMeter {
     if (waiting.isEmpty()) {
       return null;
     }
-    WaitingTask newest = waiting.get(waiting.size() - 1);
+    WaitingTask newest = waiting.getLast();
     return newest.sinceMicros() == world.clocks.now(node) ? newest.at() : null;
   }
 }

@@ -146,7 +146,7 @@ public final class RequestLoopThrottle {
     Send request = call.sent;
     Loop loop =
         loops.computeIfAbsent(
-            new Call(request.from(), request.to(), request.msg()), any -> new Loop());
+            new Call(request.from(), request.to(), request.msg()), _ -> new Loop());
     long period = loop.period(call);
     loop.recordReply(period > 0, reply);
     long callsToSkip = 0;

@@ -95,7 +95,7 @@ final class RunLoop implements Conductor {
   private @Nullable PeerFault fault;
 
   /** Receives each stimulus just before its node does. */
-  private Consumer<RecordedStimulus> listener = stimulus -> {};
+  private Consumer<RecordedStimulus> listener = _ -> {};
 
   RunLoop(World world) {
     this.world = world;

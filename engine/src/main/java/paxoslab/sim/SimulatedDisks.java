@@ -51,7 +51,7 @@ final class SimulatedDisks {
   private long maxSyncMicros;
 
   /** Selects the nodes that may crash soon after a write. */
-  private IntPredicate mayCrashAfterWrite = node -> false;
+  private IntPredicate mayCrashAfterWrite = _ -> false;
 
   /** The probability that such a node crashes after any one write. */
   private double crashProbability;

@@ -215,7 +215,7 @@ public final class CompileCache {
         classes.put(name, bytes);
       }
       return classes;
-    } catch (IOException damaged) {
+    } catch (IOException _) {
       // Treat a damaged cache as a miss.
       return null;
     }
@@ -224,7 +224,7 @@ public final class CompileCache {
   private static void write(Path file, String key, Map<String, byte[]> classes) {
     try {
       WholeFile.write(file, out -> out.write(encode(key, classes)));
-    } catch (IOException ignored) {
+    } catch (IOException _) {
       // Without the cache, the next start is merely slower.
     }
   }

@@ -42,7 +42,7 @@ public final class CompileErrorText {
       if (file != null) {
         text.append(displayName.apply(file)).append(':').append(error.getLineNumber()).append(": ");
       }
-      text.append("error: ").append(message.get(0)).append(quoteSourceLine(error));
+      text.append("error: ").append(message.getFirst()).append(quoteSourceLine(error));
       int detailLines = SolutionCompiler.isLaterJava(error) ? 0 : MAX_DETAIL_LINES;
       message.stream().skip(1).limit(detailLines).forEach(line -> text.append('\n').append(line));
     }

@@ -74,7 +74,7 @@ public record LabKit(
    * that it continues.
    */
   public String apiLab() {
-    return isPaxos() ? lab : servers.get(0).type().split("/", 2)[0];
+    return isPaxos() ? lab : servers.getFirst().type().split("/", 2)[0];
   }
 
   /** All classes that students write; empty for the Paxos lab. */
@@ -173,7 +173,7 @@ public record LabKit(
    */
   public SolutionRole role(int node, int serverNodes) {
     if (node >= serverNodes) {
-      return clients.get(0);
+      return clients.getFirst();
     }
     int fixedNodes = servers.stream().mapToInt(role -> role.nodeCount(role.count())).sum();
     int endOfRole = 0;

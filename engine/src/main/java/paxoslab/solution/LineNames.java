@@ -63,9 +63,7 @@ public final class LineNames {
   }
 
   private void add(Location line, String name) {
-    namesByLine
-        .computeIfAbsent(line, unused -> new ArrayList<>())
-        .add(name.toLowerCase(Locale.ROOT));
+    namesByLine.computeIfAbsent(line, _ -> new ArrayList<>()).add(name.toLowerCase(Locale.ROOT));
   }
 
   private final class ClassIndexer extends ClassVisitor {

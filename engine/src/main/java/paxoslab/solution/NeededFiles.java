@@ -40,7 +40,7 @@ final class NeededFiles extends ForwardingJavaFileManager<MemoryFiles> {
       Set<String> types = Intake.declaredTypes(file.getCharContent(true).toString());
       // A file whose declaration is damaged is still found by its name, so that its error shows.
       for (String type : types.isEmpty() ? Set.of(fileName.replace(".java", "")) : types) {
-        otherFilesByType.computeIfAbsent(type, unused -> new ArrayList<>()).add(file);
+        otherFilesByType.computeIfAbsent(type, _ -> new ArrayList<>()).add(file);
       }
     }
   }
@@ -99,7 +99,7 @@ final class NeededFiles extends ForwardingJavaFileManager<MemoryFiles> {
     private final List<JavaFileObject> declaringFiles;
 
     TypeSource(String type, List<JavaFileObject> declaringFiles) {
-      super(declaringFiles.get(0));
+      super(declaringFiles.getFirst());
       this.type = type;
       this.declaringFiles = declaringFiles;
     }

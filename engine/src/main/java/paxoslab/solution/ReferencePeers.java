@@ -74,7 +74,7 @@ public final class ReferencePeers {
   /** Compiles the reference solution of a lab other than Paxos. */
   public static Map<String, byte[]> compileLab(Sources referenceSources) {
     Map<String, byte[]> classFiles = new TreeMap<>(SolutionCompiler.classes(referenceSources));
-    classFiles.replaceAll((name, compiled) -> withoutDebugInfo(compiled));
+    classFiles.replaceAll((_, compiled) -> withoutDebugInfo(compiled));
     return classFiles;
   }
 
@@ -95,7 +95,7 @@ public final class ReferencePeers {
    */
   public static Optional<Sources> placeholderSources(LabKit kit, Path root) {
     return Optional.of(new Sources("reference", "", Map.of(), List.of(), kit))
-        .filter(placeholder -> Files.isRegularFile(root.resolve(jar(kit))));
+        .filter(_ -> Files.isRegularFile(root.resolve(jar(kit))));
   }
 
   /** True if the student's folder has the jar with the reference Paxos. */
@@ -132,7 +132,7 @@ public final class ReferencePeers {
     Sources placeholder = new Sources("reference", packageName, Map.of(), List.of(), kit);
     return SolutionBuilder.build(
         placeholder,
-        kit.servers().get(0).classNameBeside(anyClass),
+        kit.servers().getFirst().classNameBeside(anyClass),
         Digest.ofBytes(classes),
         classes);
   }

@@ -33,7 +33,7 @@ public final class ScopedBuild {
       if (solution.refusals().isEmpty() || !canOmitFiles) {
         return solution;
       }
-      problem = solution.refusals().get(0).toString();
+      problem = solution.refusals().getFirst().toString();
     } catch (SolutionException e) {
       if (!canOmitFiles) {
         throw e;

@@ -39,8 +39,7 @@ public final class SourceLine {
       return Optional.empty();
     }
     List<String> lines = lines(place, files).toList();
-    return at(place, files)
-        .map(line -> line + restOfCondition(lines, place.line(), unused -> true));
+    return at(place, files).map(line -> line + restOfCondition(lines, place.line(), _ -> true));
   }
 
   /**

@@ -54,7 +54,7 @@ final class StaticSnapshot {
     List<Copy> recorded;
     try {
       recorded = new Recorder(takeBytes).record(type);
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       recorded = null; // The initializer itself has succeeded, so it must not get this error.
     }
     copies = new SoftReference<>(recorded);

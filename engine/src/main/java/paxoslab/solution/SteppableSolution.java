@@ -17,7 +17,7 @@ final class SteppableSolution {
     if (steppable == null) {
       try {
         steppable = instrumenter.apply(original);
-      } catch (MethodTooLargeException e) {
+      } catch (MethodTooLargeException _) {
         // A method near the JVM's size limit has no room for stops, so run without them.
         steppable = original;
       }

@@ -52,7 +52,7 @@ final class StoreOnOtherPeers {
       notes.addAll(0, peers.leftOut());
       digest = Sources.withPeers(store.sha256(), peers.sha256());
     } else {
-      classes.replaceAll((type, classFile) -> CompiledClasses.withoutLines(classFile));
+      classes.replaceAll((_, classFile) -> CompiledClasses.withoutLines(classFile));
     }
     classes.putAll(store.classes());
     sources.putAll(store.sources());
@@ -61,8 +61,7 @@ final class StoreOnOtherPeers {
     SteppableSolution steppableVariant =
         isSteppable
             ? null
-            : new SteppableSolution(
-                unused -> merge(store.stopping(), peers.stopping(), name, author));
+            : new SteppableSolution(_ -> merge(store.stopping(), peers.stopping(), name, author));
     return new Solution(
         name,
         digest,

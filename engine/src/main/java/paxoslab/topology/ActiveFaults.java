@@ -74,7 +74,7 @@ public record ActiveFaults(int peers, List<InjectedFault> all) {
           cut, fault -> fault instanceof CutLinks other && other.links().equals(cut.links()));
     }
     ActiveFaults joined = without(CutLinks.class::isInstance);
-    return separatesNodes(cut) ? joined.with(cut, any -> false) : joined;
+    return separatesNodes(cut) ? joined.with(cut, _ -> false) : joined;
   }
 
   /** False for a partition that puts all nodes on one side. */

@@ -122,8 +122,8 @@ public final class DiskRecords {
       if (events.get(processedEvents) instanceof Disk event && event.name() != null) {
         Deque<Disk> history =
             writes
-                .computeIfAbsent(event.peer(), unused -> new TreeMap<>())
-                .computeIfAbsent(event.name(), unused -> new ArrayDeque<>());
+                .computeIfAbsent(event.peer(), _ -> new TreeMap<>())
+                .computeIfAbsent(event.name(), _ -> new ArrayDeque<>());
         if (event.op() == DiskOp.LOST) {
           history.removeIf(write -> write.id() == event.cause());
           lastLossId.put(event.peer(), event.id());

@@ -98,7 +98,7 @@ public final class JsonLines implements Closeable {
       CharsetDecoder decoder =
           charset.newDecoder().onMalformedInput(CodingErrorAction.REPLACE).replaceWith(UNDECODABLE);
       lines = new LineNumberReader(new InputStreamReader(bytes, decoder));
-    } catch (EOFException e) {
+    } catch (EOFException _) {
       throw gzipTruncated(1);
     } catch (ZipException e) {
       throw gzipDamaged(1, e);
@@ -145,7 +145,7 @@ public final class JsonLines implements Closeable {
   }
 
   public static JsonLines open(Path file) throws IOException {
-    return open(file, bytes -> {});
+    return open(file, _ -> {});
   }
 
   /** Opens a file, and periodically reports how many bytes of the file have been read. */
@@ -240,7 +240,7 @@ public final class JsonLines implements Closeable {
       JsonElement value = PARSER.read(json);
       var unused = json.peek(); // It throws if more text follows the value.
       return value;
-    } catch (MalformedJsonException | EOFException e) {
+    } catch (MalformedJsonException | EOFException _) {
       if (!characters.reachedEnd) {
         throw new TraceFormatException(
             file,

@@ -185,7 +185,7 @@ public record JsonValue(String file, int line, String name, JsonElement json) {
     require(isNumber(), "a whole number");
     try {
       return Long.parseLong(json.getAsString());
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       throw error("expected a whole number, found one that is not whole, or too large");
     }
   }

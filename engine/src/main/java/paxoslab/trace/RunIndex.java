@@ -127,7 +127,7 @@ public class RunIndex {
       TraceEvent event = events.get(indexedEvents);
       Send send = event instanceof Send ? null : request(event).orElse(null);
       if (send != null) {
-        eventsByRequest.computeIfAbsent(send.id(), unused -> new ArrayList<>(3)).add(event);
+        eventsByRequest.computeIfAbsent(send.id(), _ -> new ArrayList<>(3)).add(event);
       }
     }
     return eventsOfType(eventsByRequest.getOrDefault(request.id(), List.of()), type);

@@ -244,7 +244,7 @@ public final class TextOnlyFindings {
     return pattern
         .matcher(text)
         .results()
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(match -> Integer.valueOf(match.group(1)));
   }
 }

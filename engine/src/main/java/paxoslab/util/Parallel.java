@@ -39,7 +39,7 @@ public final class Parallel {
         results.add(result.get());
       }
       return results;
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException("interrupted");
     } catch (ExecutionException e) {

@@ -134,7 +134,7 @@ public final class RecordLabels {
   private static boolean isNegative(String template, Value.Struct record) {
     List<Value> booleans = booleanValues(record);
     if (booleans.size() == 1) {
-      return booleans.get(0).equals(new Value.Scalar(false));
+      return booleans.getFirst().equals(new Value.Scalar(false));
     }
     return placeholders(template).anyMatch(placeholder -> isEmptyOrZero(placeholder, record));
   }
@@ -271,18 +271,18 @@ public final class RecordLabels {
     }
     int last = values.size() - 1;
     if (last == 0) {
-      return values.get(0);
+      return values.getFirst();
     } else if (style == Style.REPORT && isRange(values)) {
-      return values.get(0) + " to " + values.get(last);
+      return values.getFirst() + " to " + values.get(last);
     }
     return String.join(", ", values.subList(0, last)) + " and " + values.get(last);
   }
 
   private static boolean isRange(List<String> values) {
-    if (values.size() < MIN_RANGE_SIZE || !values.get(0).matches("\\d{1,9}")) {
+    if (values.size() < MIN_RANGE_SIZE || !values.getFirst().matches("\\d{1,9}")) {
       return false;
     }
-    int first = Integer.parseInt(values.get(0));
+    int first = Integer.parseInt(values.getFirst());
     return IntStream.range(0, values.size())
         .allMatch(i -> values.get(i).equals(String.valueOf(first + i)));
   }

@@ -45,7 +45,7 @@ class EveryRuleTest {
 
   @Test
   void everyRuleHasACaseOfEachKind() {
-    for (RuleEntry rule : new Checks(TraceBuilder.peers(3).trace().header(), f -> {}).rules()) {
+    for (RuleEntry rule : new Checks(TraceBuilder.peers(3).trace().header(), _ -> {}).rules()) {
       assertThat(cases().filter(c -> c.rule().equals(rule)).map(RuleCase::kind))
           .as(rule.id())
           .contains(Kind.values());

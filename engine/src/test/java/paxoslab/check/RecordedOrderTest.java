@@ -98,13 +98,13 @@ class RecordedOrderTest {
     done(C0, "write", null);
     call(C1, "read", null);
     done(C1, "read", "");
-    assertThat(findingsOfRegister().get(0).text())
+    assertThat(findingsOfRegister().getFirst().text())
         .containsSubsequence("read(", "c0's write(", "no request");
 
     events.clear();
     call(C1, "read", null);
     done(C1, "read", "hello");
-    assertThat(findingsOfRegister().get(0).text()).containsSubsequence("hello", "no request");
+    assertThat(findingsOfRegister().getFirst().text()).containsSubsequence("hello", "no request");
   }
 
   @Test
@@ -121,7 +121,7 @@ class RecordedOrderTest {
     call(C1, "read", null);
     done(C1, "read", "old");
 
-    assertThat(findingsOfRegister().get(0).cause()).isEqualTo(Cause.MADE_UP);
+    assertThat(findingsOfRegister().getFirst().cause()).isEqualTo(Cause.MADE_UP);
   }
 
   @Test
@@ -131,7 +131,7 @@ class RecordedOrderTest {
     served(C0, "write", "new", null);
     served(C1, "read", null, "oldnew");
 
-    assertThat(findingsOfRegister().get(0).evidence()).startsWith(write);
+    assertThat(findingsOfRegister().getFirst().evidence()).startsWith(write);
   }
 
   @Test
@@ -142,7 +142,7 @@ class RecordedOrderTest {
     events.add(new TraceEvent.Kill(crash + 1, ONE_TIME, C0));
     served(C1, "read", null, "");
 
-    assertThat(findingsOfRegister().get(0).evidence()).contains(crash, crash + 1);
+    assertThat(findingsOfRegister().getFirst().evidence()).contains(crash, crash + 1);
   }
 
   @Test
@@ -154,7 +154,7 @@ class RecordedOrderTest {
     events.add(new TraceEvent.Kill(crash + 2, ONE_TIME, 0));
     served(C1, "read", null, "");
 
-    assertThat(findingsOfRegister().get(0).evidence()).doesNotContain(crash, crash + 2);
+    assertThat(findingsOfRegister().getFirst().evidence()).doesNotContain(crash, crash + 2);
   }
 
   @Test
@@ -164,7 +164,7 @@ class RecordedOrderTest {
     served(C1, "write", "new", null);
     int written = events.size() - 1;
     served(C0, "read", null, "old");
-    Finding found = findingsOfRegister().get(0);
+    Finding found = findingsOfRegister().getFirst();
 
     assertThat(found.ruleId()).isEqualTo("linearizable");
     assertThat(found.facts().anomaly()).isEqualTo(Anomaly.STALE_READ);
@@ -177,7 +177,7 @@ class RecordedOrderTest {
     served(C1, "write", "new", null);
     events.add(new TraceEvent.Deliver(events.size(), ONE_TIME, 1, C0, 0, 1));
     served(C0, "read", null, "old");
-    Finding found = findingsOfRegister().get(0);
+    Finding found = findingsOfRegister().getFirst();
 
     assertThat(found.ruleId()).isEqualTo("once");
     assertThat(found.text()).as("the history allows both").contains("stale");
@@ -194,7 +194,7 @@ class RecordedOrderTest {
     events.add(new TraceEvent.Reply(copy + 1, ONE_TIME, 1, 0, C0, rejection, copy, null));
     served(C0, "read", null, "old");
 
-    assertThat(findingsOfRegister().get(0).facts().anomaly()).isEqualTo(Anomaly.STALE_READ);
+    assertThat(findingsOfRegister().getFirst().facts().anomaly()).isEqualTo(Anomaly.STALE_READ);
   }
 
   @Test
@@ -202,7 +202,7 @@ class RecordedOrderTest {
     served(C0, "write", "old", null);
     served(C1, "read", null, "other");
 
-    assertThat(findingsOfRegister().get(0).facts().anomaly()).isEqualTo(Anomaly.NONE);
+    assertThat(findingsOfRegister().getFirst().facts().anomaly()).isEqualTo(Anomaly.NONE);
   }
 
   private void served(int client, String op, String value, String read) {
@@ -232,7 +232,7 @@ class RecordedOrderTest {
             new RunIndex(events),
             register,
             findings::add,
-            configurations -> {});
+            _ -> {});
     events.forEach(checks::on);
     return findings;
   }

@@ -60,14 +60,14 @@ class ChildResourcesTest {
     Solution peer = PeerSource.peer(WRITES_WHOLE_STATE);
     ChildLimits oneMegabyte = new ChildLimits(1 << 20, 1 << 20, 30, 60, 300, 256);
     try (ChildHosts child = new ChildHosts(peer, Jail.NONE, oneMegabyte)) {
-      HostFactory graded = new GradedHosts(child, (any, seed) -> OptionalInt.empty(), child);
+      HostFactory graded = new GradedHosts(child, (_, _) -> OptionalInt.empty(), child);
       List<Value.Sequence> local = writes(peer, new LocalHosts(peer));
 
       for (List<Value.Sequence> versions : List.of(local, writes(peer, graded))) {
         assertThat(versions.size()).isEqualTo(WRITES);
         assertThat(versions.get(WRITES - 1)).isEqualTo(local.get(WRITES - 1));
         assertThat(versions.get(WRITES - 1).items().get(WRITES - 1))
-            .isSameAs(versions.get(0).items().get(0));
+            .isSameAs(versions.getFirst().items().getFirst());
       }
     }
   }

@@ -49,7 +49,7 @@ record DebuggedRun(LessonMethod lesson, Sources sources, Solution solution, Trac
       String find = edits[i];
       String replacement = edits[i + 1];
       assertThat(String.join("", files.values())).containsOnlyOnce(find);
-      files.replaceAll((file, text) -> text.replace(find, replacement));
+      files.replaceAll((_, text) -> text.replace(find, replacement));
     }
     return sources.with(sources.name(), files);
   }
@@ -87,7 +87,7 @@ record DebuggedRun(LessonMethod lesson, Sources sources, Solution solution, Trac
   }
 
   int lastEvent() {
-    return trace.events().get(trace.events().size() - 1).id();
+    return trace.events().getLast().id();
   }
 
   String code(Place place) {

@@ -103,7 +103,7 @@ class DebuggerSafetyTest {
     NodeStep step = debugger.record(0).step(debugger.failingEvent().orElseThrow()).orElseThrow();
 
     assertThat(kinds(step.notices())).containsExactly(DebugNotice.Kind.TRUNCATED);
-    assertThat(run.code(step.lines().get(step.lines().size() - 1).place())).startsWith("while");
+    assertThat(run.code(step.lines().getLast().place())).startsWith("while");
   }
 
   @Test

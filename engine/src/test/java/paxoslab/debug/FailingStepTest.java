@@ -25,9 +25,9 @@ class FailingStepTest {
 
     Position at = debugger.failingStep().orElseThrow().at();
 
-    ExecutedLine first = step(debugger, at).lines().get(0);
+    ExecutedLine first = step(debugger, at).lines().getFirst();
     assertThat(first.method()).isEqualTo("restore");
-    assertThat(first.locals().get(0).text()).contains("latest=[Done(");
+    assertThat(first.locals().getFirst().text()).contains("latest=[Done(");
     Recording server = debugger.record(at.node());
     Variable twin = DebuggedRun.named(server.fields(at.event()), "Values");
     assertThat(DebuggedRun.named(twin.children(), "latest").text()).isEqualTo("{}");

@@ -53,7 +53,7 @@ class LineValuesTest {
     String field = "private int sum;";
     String addition = "sum += args.by();";
     run = DebuggedRun.of("counter", "Z01", field, field + FIELDS, addition, addition + "\n" + CODE);
-    int arrival = run.events(TraceEvent.Deliver.class, 0).get(0);
+    int arrival = run.events(TraceEvent.Deliver.class, 0).getFirst();
     lines = run.debugger().record(0).step(arrival).orElseThrow().lines();
   }
 

@@ -29,7 +29,7 @@ class RecordingTest {
     assertThat(step.lines())
         .extracting(line -> COUNTER.code(line.place()))
         .containsSubsequence(ADDITION, "return done.reply();");
-    assertThat(step.lines().get(0).locals())
+    assertThat(step.lines().getFirst().locals())
         .contains(new LineValue("args", "AddArgs(clientId=0, opId=2, by=2)", List.of()));
     assertThat(step.changes().get(0).text()).isEqualTo("sum 5 → 7");
     assertThat(COUNTER.code(step.changes().get(0).place())).isEqualTo(ADDITION);
@@ -108,10 +108,10 @@ class RecordingTest {
   void aWaitingTaskIsListedWithItsLineUntilItResumes() throws DebugException {
     Recording client = COUNTER.debugger().record(1);
 
-    List<Wait> waits = client.waits(COUNTER.events(TraceEvent.Send.class, 1).get(0));
+    List<Wait> waits = client.waits(COUNTER.events(TraceEvent.Send.class, 1).getFirst());
 
     assertThat(waits).extracting(Wait::kind).containsExactly(Wait.Kind.REPLY);
-    assertThat(COUNTER.code(waits.get(0).stack().get(0))).contains(".await()");
+    assertThat(COUNTER.code(waits.getFirst().stack().getFirst())).contains(".await()");
     assertThat(client.waits(COUNTER.lastEvent())).isEmpty();
   }
 
@@ -150,7 +150,7 @@ class RecordingTest {
         }
         """;
     DebuggedRun run = DebuggedRun.of("counter", "Z01", ADDITION, ADDITION + "\n" + code);
-    int first = run.events(TraceEvent.Deliver.class, 0).get(0);
+    int first = run.events(TraceEvent.Deliver.class, 0).getFirst();
 
     assertThat(run.debugger().record(0).step(first).orElseThrow().lines())
         .flatMap(line ->
@@ -221,7 +221,7 @@ class RecordingTest {
         .isNotEmpty()
         .containsExactlyElementsOf(run.events(TraceEvent.Restart.class, 1));
     assertThat(history)
-        .filteredOn(change -> change.differences().get(0).before() != null)
+        .filteredOn(change -> change.differences().getFirst().before() != null)
         .isNotEmpty()
         .allMatch(change -> run.code(change.place()).equals("currentTerm = term;"));
   }
@@ -255,7 +255,7 @@ class RecordingTest {
             .filter(event ->
                 event instanceof TraceEvent.Reply one && one.to() >= run.trace().header().peers())
             .map(TraceEvent.Reply.class::cast)
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .orElseThrow();
 
     AppliedOperation applied = debugger.findAppliedOperation(reply.id()).orElseThrow();
@@ -267,6 +267,6 @@ class RecordingTest {
   }
 
   private static @Nullable String after(VariableChange change) {
-    return change.differences().get(0).after();
+    return change.differences().getFirst().after();
   }
 }

@@ -42,7 +42,7 @@ class ReportRowsTest {
     List<Step> rows = explain(Rules.LESSON, "Broken.", List.of()).withWholeStory().story();
 
     assertThat(rows).extracting(Step::who).containsExactly("p0 → p1", "p1 → p2", "p0 ← p1");
-    assertThat(rows.get(0).id()).isEqualTo(arrival);
+    assertThat(rows.getFirst().id()).isEqualTo(arrival);
   }
 
   @Test
@@ -61,7 +61,11 @@ class ReportRowsTest {
     run.deliver(prepare).promise(prepare, -1, null).kill(0).unheard(prepare, Why.DEAD).tick(1);
 
     assertThat(
-            explain(Rules.LESSON, "Broken.", List.of()).withWholeStory().story().get(0).outcome())
+            explain(Rules.LESSON, "Broken.", List.of())
+                .withWholeStory()
+                .story()
+                .getFirst()
+                .outcome())
         .contains("crash");
   }
 
@@ -74,7 +78,7 @@ class ReportRowsTest {
         Finding.of(Rules.LESSON, "Broken.").at(arrival, 1).shownBy(List.of(reply), null);
     run.unheard(prepare, Why.LOSS);
 
-    assertThat(Explanation.of(finding, run.trace(), HEADING).story().get(0).outcome())
+    assertThat(Explanation.of(finding, run.trace(), HEADING).story().getFirst().outcome())
         .contains("lost");
   }
 
@@ -97,8 +101,9 @@ class ReportRowsTest {
     int arrival = run.receive(prepare).last();
     Explanation explanation = explain(Rules.LESSON, "Broken.", List.of(reply, start));
 
-    assertThat(explanation.story().get(0).outcome()).endsWith(" " + arrival + ")");
-    assertThat(explanation.withWholeStory().story().get(0).outcome()).endsWith(" " + arrival + ")");
+    assertThat(explanation.story().getFirst().outcome()).endsWith(" " + arrival + ")");
+    assertThat(explanation.withWholeStory().story().getFirst().outcome())
+        .endsWith(" " + arrival + ")");
   }
 
   @Test
@@ -111,7 +116,7 @@ class ReportRowsTest {
             explain(Rules.LESSON, "Broken.", List.of(arrival))
                 .withWholeStory()
                 .story()
-                .get(0)
+                .getFirst()
                 .outcome())
         .endsWith(" " + arrival + ")");
   }

@@ -35,7 +35,7 @@ class ExhaustiveSearchTest {
   }
 
   private static void play(ExhaustiveSearch all) {
-    assertThat(all.run(() -> true, traces -> {})).isEmpty();
+    assertThat(all.run(() -> true, _ -> {})).isEmpty();
     assertThat(all.isComplete()).isTrue();
   }
 
@@ -55,7 +55,7 @@ class ExhaustiveSearchTest {
   void searchThatRunsOutOfBudgetIsIncomplete() {
     ExhaustiveSearch limited =
         new ExhaustiveSearch(good, pool, new LocalHosts(good), new Scope(3, 2, 1));
-    assertThat(limited.run(() -> limited.completedSchedules() < 50, traces -> {})).isEmpty();
+    assertThat(limited.run(() -> limited.completedSchedules() < 50, _ -> {})).isEmpty();
     assertThat(limited.isComplete()).isFalse();
     assertThat(limited.completedSchedules()).isEqualTo(50);
   }
@@ -65,13 +65,13 @@ class ExhaustiveSearchTest {
     Solution flawed = GoodPeer.but("if (args.n() < slot.np)", "if (false)");
     ExhaustiveSearch all =
         new ExhaustiveSearch(flawed, pool, new LocalHosts(flawed), new Scope(3, 2, 1));
-    RunResult failing = all.run(() -> true, traces -> {}).orElseThrow();
+    RunResult failing = all.run(() -> true, _ -> {}).orElseThrow();
     assertThat(failing.failure()).map(Finding::ruleId).contains("promise-kept");
     ShrinkResult shrunk = new ScheduleRunner(flawed, pool, new Scope(3, 2, 1)).shrink(failing);
     assertThat(shrunk.steps()).isLessThanOrEqualTo(10);
     assertThat(
             ScheduleRunner.replay(
-                    flawed, pool, new LocalHosts(flawed), shrunk.trace(), (input, next) -> {})
+                    flawed, pool, new LocalHosts(flawed), shrunk.trace(), (_, _) -> {})
                 .events())
         .isEqualTo(shrunk.trace().events());
   }
@@ -81,15 +81,15 @@ class ExhaustiveSearchTest {
     Solution flawed = GoodPeer.but("if (args.n() < slot.np)", "if (false)");
     ExhaustiveSearch all =
         new ExhaustiveSearch(flawed, pool, new LocalHosts(flawed), new Scope(3, 2, 1));
-    RunResult failing = all.run(() -> true, traces -> {}).orElseThrow();
+    RunResult failing = all.run(() -> true, _ -> {}).orElseThrow();
     assertThat(
             ScheduleRunner.replay(
-                    flawed, pool, new LocalHosts(flawed), failing.trace(), (input, next) -> {})
+                    flawed, pool, new LocalHosts(flawed), failing.trace(), (_, _) -> {})
                 .findings())
         .isEqualTo(failing.trace().findings());
     assertThat(
             ScheduleRunner.replay(
-                    flawed, pool, new LocalHosts(flawed), failing.trace(), (input, next) -> {})
+                    flawed, pool, new LocalHosts(flawed), failing.trace(), (_, _) -> {})
                 .events())
         .isEqualTo(failing.trace().events());
   }
@@ -113,12 +113,12 @@ class ExhaustiveSearchTest {
 
     RunResult failing =
         new ExhaustiveSearch(flawed, pool, new LocalHosts(flawed), scope)
-            .run(() -> true, traces -> {})
+            .run(() -> true, _ -> {})
             .orElseThrow();
 
     Trace shortest = new ScheduleRunner(flawed, pool, scope).shrink(failing).trace();
     Trace replayed =
-        ScheduleRunner.replay(flawed, pool, new LocalHosts(flawed), shortest, (input, next) -> {});
+        ScheduleRunner.replay(flawed, pool, new LocalHosts(flawed), shortest, (_, _) -> {});
     assertThat(replayed.events()).isEqualTo(shortest.events());
     assertThat(replayed.failure()).isEqualTo(shortest.failure());
   }
@@ -131,7 +131,7 @@ class ExhaustiveSearchTest {
     ExhaustiveSearch all =
         new ExhaustiveSearch(sleeper, pool, new LocalHosts(sleeper), new Scope(2, 1, 1));
 
-    assertThat(all.run(() -> true, traces -> {})).isEmpty();
+    assertThat(all.run(() -> true, _ -> {})).isEmpty();
 
     assertThat(all.gaps()).containsExactly(gap);
   }
@@ -142,10 +142,9 @@ class ExhaustiveSearchTest {
         GoodPeer.but("slot(seq).busy = true;", "slot(seq).busy = true; slot(seq).na = -1;");
     ExhaustiveSearch all =
         new ExhaustiveSearch(flawed, pool, new LocalHosts(flawed), new Scope(3, 2, 1));
-    Trace failing = all.run(() -> true, traces -> {}).orElseThrow().trace();
+    Trace failing = all.run(() -> true, _ -> {}).orElseThrow().trace();
     assertThat(
-            ScheduleRunner.replay(
-                    flawed, pool, new LocalHosts(flawed), failing, (input, next) -> {})
+            ScheduleRunner.replay(flawed, pool, new LocalHosts(flawed), failing, (_, _) -> {})
                 .failure())
         .isEqualTo(failing.failure());
   }

@@ -40,7 +40,7 @@ class LiveRunTest {
         pool,
         new LocalHosts(good),
         new Trace(run.header(), choices, List.of(), List.of()),
-        (input, next) -> {});
+        (_, _) -> {});
   }
 
   @Test
@@ -118,8 +118,7 @@ class LiveRunTest {
             h.solutionSha256(),
             h.rpcTimeoutMicros());
     Trace odd = new Trace(header, run.choices(), List.of(), List.of());
-    assertThatThrownBy(
-            () -> LiveRun.replay(good, pool, new LocalHosts(good), odd, (input, next) -> {}))
+    assertThatThrownBy(() -> LiveRun.replay(good, pool, new LocalHosts(good), odd, (_, _) -> {}))
         .hasMessage("the trace's parameter peers is \"many\", and not a number");
     assertThatThrownBy(() -> LiveRun.begin(good, pool, 0))
         .hasMessage("peers must be 1 to 9, not 0");

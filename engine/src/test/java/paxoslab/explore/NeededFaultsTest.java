@@ -62,7 +62,7 @@ class NeededFaultsTest {
   @Test
   void shrunkRunKeepsAndListsOnlyTheCrashThatItNeeds() {
     Trace shrunk =
-        ShrinkerTest.shrink((choices, most) -> run(choices), run(Map.of(RANDOM_CRASH, 1L))).trace();
+        ShrinkerTest.shrink((choices, _) -> run(choices), run(Map.of(RANDOM_CRASH, 1L))).trace();
     Explanation explanation =
         Explanation.of(shrunk.failure().orElseThrow(), shrunk, new Heading("X01", "", "", 1));
 

@@ -35,7 +35,7 @@ class RandomSearchTest {
     RandomSearch sequential = search(GoodPeer.solution(), 1);
     RandomSearch parallel = search(GoodPeer.solution(), 3);
     for (RandomSearch search : List.of(sequential, parallel)) {
-      assertThat(search.run(5, 2, () -> search.coverage().runs() < 60, c -> {})).isEmpty();
+      assertThat(search.run(5, 2, () -> search.coverage().runs() < 60, _ -> {})).isEmpty();
     }
     assertThat(parallel.coverage()).usingRecursiveComparison().isEqualTo(sequential.coverage());
   }
@@ -46,7 +46,7 @@ class RandomSearchTest {
     List<String> found = new ArrayList<>();
     for (int atATime : List.of(1, 3)) {
       RandomSearch search = search(rare, atATime);
-      RunResult failing = search.run(1, () -> true, c -> {}).orElseThrow();
+      RunResult failing = search.run(1, () -> true, _ -> {}).orElseThrow();
       found.add(TraceHash.of(failing.trace()) + " in run " + search.coverage().runs());
     }
     assertThat(found.get(1)).isEqualTo(found.get(0));

@@ -26,8 +26,7 @@ class ReplayedSchedulesTest {
       for (long seed = 1; seed <= SEEDS; seed++) {
         Trace original = schedules.run(seed).trace();
         Trace replayed =
-            ScheduleRunner.replay(
-                solution, pool, new LocalHosts(solution), original, (input, next) -> {});
+            ScheduleRunner.replay(solution, pool, new LocalHosts(solution), original, (_, _) -> {});
         assertThat(replayed.events()).as("seed " + seed).isEqualTo(original.events());
       }
     }

@@ -33,7 +33,7 @@ class ScheduleRunnerTest {
   @Test
   void aCorrectPeerBreaksNoRuleAndTheRunsAreNotVacuous() {
     RandomSearch search = new RandomSearch(new ScheduleRunner(good, pool, DUEL));
-    assertThat(search.run(1, () -> search.coverage().runs() < 300, c -> {})).isEmpty();
+    assertThat(search.run(1, () -> search.coverage().runs() < 300, _ -> {})).isEmpty();
     assertThat(search.coverage().runsBySituation())
         .allSatisfy((goal, runs) ->
             assertThat(runs > 0)
@@ -58,7 +58,7 @@ class ScheduleRunnerTest {
   @Test
   void decisionsAreAnnouncedSoLateThatNearlyEveryRunAdoptsAValue() {
     RandomSearch search = new RandomSearch(new ScheduleRunner(good, pool, DUEL));
-    search.run(1, () -> search.coverage().runs() < 200, c -> {});
+    search.run(1, () -> search.coverage().runs() < 200, _ -> {});
     assertThat(search.coverage().runsBySituation().get(RequiredCoverage.ADOPTED))
         .isGreaterThan(180);
   }
@@ -88,7 +88,7 @@ class ScheduleRunnerTest {
     String broken = line.startsWith("if") ? "if (false)" : "slot.na = args.n();";
     ScheduleRunner schedules = new ScheduleRunner(GoodPeer.but(line, broken), pool, DUEL);
     RandomSearch search = new RandomSearch(schedules);
-    RunResult failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
+    RunResult failing = search.run(1, () -> search.coverage().runs() < 500, _ -> {}).orElseThrow();
     String rule = failing.failure().map(Finding::ruleId).orElseThrow();
     assertThat(rule).isIn("promise-kept", "promise-rises");
     ShrinkResult shrunk = schedules.findShortest(failing);
@@ -103,7 +103,7 @@ class ScheduleRunnerTest {
         GoodPeer.but(
             "for (int round = 1; !over(seq); round++)", "for (int round = 1; round < 2; round++)");
     RandomSearch search = new RandomSearch(new ScheduleRunner(flawed, pool, DUEL));
-    RunResult failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
+    RunResult failing = search.run(1, () -> search.coverage().runs() < 500, _ -> {}).orElseThrow();
     assertThat(failing.failure()).map(Finding::ruleId).contains("decides-after-heal");
   }
 
@@ -112,7 +112,7 @@ class ScheduleRunnerTest {
     Solution flawed =
         GoodPeer.but("slot.np = args.n();", "slot.np = args.n() / (args.n() > 3 ? 0 : 1);");
     RandomSearch search = new RandomSearch(new ScheduleRunner(flawed, pool, DUEL));
-    RunResult failing = search.run(1, () -> search.coverage().runs() < 500, c -> {}).orElseThrow();
+    RunResult failing = search.run(1, () -> search.coverage().runs() < 500, _ -> {}).orElseThrow();
     assertThat(failing.failure()).map(Finding::ruleId).contains("exception-escaped");
   }
 

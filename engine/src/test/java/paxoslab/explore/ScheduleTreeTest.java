@@ -78,7 +78,7 @@ class ScheduleTreeTest {
       over = move == ScheduleTree.END;
       if (!over) {
         election.take(move);
-        seen.computeIfAbsent(election.processOf(move), p -> new ArrayList<>()).add(move);
+        seen.computeIfAbsent(election.processOf(move), _ -> new ArrayList<>()).add(move);
         over = toFirstVote && election.kind(move) == Election.VOTE;
       }
     }

@@ -31,7 +31,7 @@ class ShrinkerTest {
 
   /** Choices a0 to a29, each worth an event, and steps s0 to s29, each worth one too. */
   private static Experiment scenario(Function<List<String>, String> breaks) {
-    return (choices, most) -> {
+    return (choices, _) -> {
       List<String> happens = new ArrayList<>();
       List<Choice> made = new ArrayList<>();
       List<String> steps = new ArrayList<>();
@@ -185,7 +185,7 @@ class ShrinkerTest {
     List<String> losses =
         DroppableMessages.list(sends).stream().map(DroppableMessages.Loss::key).toList();
     Experiment experiment =
-        (choices, most) -> {
+        (choices, _) -> {
           List<TraceEvent> events = new ArrayList<>(sends);
           for (int id = 0; id < 3; id++) {
             if (!choices.containsKey(losses.get(id))) {
@@ -210,7 +210,7 @@ class ShrinkerTest {
   /** The rule is violated in every run, but for another cause once the only choice is reset. */
   private static String causeAfterShrinking(String rule) {
     Experiment experiment =
-        (choices, most) -> {
+        (choices, _) -> {
           String cause = choices.containsKey("a0") ? "original" : "other";
           return run(
               choices,
@@ -239,13 +239,13 @@ class ShrinkerTest {
         scenario(happens -> happens.contains("s7") ? "promise-kept" : "promise-rises");
     ShrinkResult shrunk = shrink(experiment, runWithAllChoices(experiment));
     assertThat(noteTexts(shrunk)).containsExactly("s7");
-    assertThat(shrunk.trace().findings().get(0).ruleId()).isEqualTo("promise-kept");
+    assertThat(shrunk.trace().findings().getFirst().ruleId()).isEqualTo("promise-kept");
   }
 
   @Test
   void valuesBecomeAsSmallAsTheRuleAllows() {
     Experiment experiment =
-        (choices, most) -> {
+        (choices, _) -> {
           long value = choices.getOrDefault("latency/x", 0L);
           List<Finding> findings = value >= 300 ? List.of(finding("one-choice")) : List.of();
           List<Choice> made = List.of(new Choice("latency/x", value));
@@ -253,19 +253,19 @@ class ShrinkerTest {
         };
     RunResult failing = experiment.run(Map.of("latency/x", 999_999L), Integer.MAX_VALUE);
     ShrinkResult shrunk = shrink(experiment, failing);
-    assertThat(shrunk.trace().choices().get(0).value()).isBetween(300L, 599L);
+    assertThat(shrunk.trace().choices().getFirst().value()).isBetween(300L, 599L);
   }
 
   @Test
   void noStepIsOmittedFromARunThatMissedALimit() {
-    Experiment experiment = scenario(happens -> "rpc-budget");
+    Experiment experiment = scenario(_ -> "rpc-budget");
     ShrinkResult shrunk = shrink(experiment, runWithAllChoices(experiment));
     assertThat(noteTexts(shrunk)).as("no fault is left, every step is").hasSize(30).contains("s0");
   }
 
   @Test
   void noStepIsOmittedFromARandomizedRunThatMissedALimit() {
-    Experiment plain = scenario(happens -> "rpc-budget");
+    Experiment plain = scenario(_ -> "rpc-budget");
     Experiment withParts =
         (choices, most) -> {
           RunResult run = plain.run(choices, most);
@@ -288,7 +288,7 @@ class ShrinkerTest {
     RunResult failing =
         new RunResult(new Trace(HEADER, made, many, List.of(finding("stable"))), List.of());
     RunResult passing = new RunResult(new Trace(HEADER, made, many, List.of()), List.of());
-    ShrinkResult shrunk = shrink((choices, most) -> passing, failing);
+    ShrinkResult shrunk = shrink((_, _) -> passing, failing);
     assertThat(shrunk.complete()).isFalse();
     assertThat(shrunk.runs()).isEqualTo(3);
     assertThat(shrunk.trace()).isSameAs(failing.trace());
@@ -296,7 +296,7 @@ class ShrinkerTest {
 
   @Test
   void passingRunIsRejected() {
-    Experiment experiment = scenario(happens -> "");
+    Experiment experiment = scenario(_ -> "");
     RunResult passed = runWithAllChoices(experiment);
     assertThatThrownBy(() -> shrink(experiment, passed))
         .isInstanceOf(IllegalArgumentException.class);

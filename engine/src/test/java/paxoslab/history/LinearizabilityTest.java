@@ -30,7 +30,7 @@ class LinearizabilityTest {
     HistoryVerdict verdict = check(operations);
     assertThat(verdict.outcome()).isEqualTo(Outcome.NOT_LINEARIZABLE);
     assertThat(outcomeAlone(operations)).isEqualTo(Outcome.NOT_LINEARIZABLE);
-    return verdict.failures().get(0);
+    return verdict.failures().getFirst();
   }
 
   private static Outcome outcomeAlone(Operation... operations) {
@@ -440,10 +440,10 @@ class LinearizabilityTest {
     operations.add(append(98, "x", "c", 0, 103));
 
     HistoryVerdict verdict =
-        Linearizability.check(store(operations), new SearchLimits(64, 1000), (done, keys) -> {});
+        Linearizability.check(store(operations), new SearchLimits(64, 1000), (_, _) -> {});
 
     assertThat(verdict.outcome()).isEqualTo(Outcome.UNKNOWN);
-    assertThat(verdict.unknowns().get(0).reason())
+    assertThat(verdict.unknowns().getFirst().reason())
         .isEqualTo("more than 1,000 configurations would have to be searched");
   }
 
@@ -456,7 +456,7 @@ class LinearizabilityTest {
     operations.add(get(20, "x", "ab".repeat(9) + "aa", 101, 102));
 
     HistoryVerdict verdict =
-        Linearizability.check(store(operations), new SearchLimits(64, 1000), (done, keys) -> {});
+        Linearizability.check(store(operations), new SearchLimits(64, 1000), (_, _) -> {});
 
     assertThat(verdict.outcome()).isEqualTo(Outcome.NOT_LINEARIZABLE);
   }
@@ -487,7 +487,7 @@ class LinearizabilityTest {
   @Test
   void staleReadInALongHistoryGetsAMinimalProofWithinTheBudget() {
     NotLinearizable failure =
-        Linearizability.check(store(longHistoryWithStaleRead(20_000))).failures().get(0);
+        Linearizability.check(store(longHistoryWithStaleRead(20_000))).failures().getFirst();
 
     assertThat(failure.subHistory()).hasSize(3);
     assertThat(failure.minimal()).isTrue();
@@ -513,7 +513,7 @@ class LinearizabilityTest {
     Linearizability.check(
         store(longHistoryWithStaleRead(50)),
         SearchLimits.DEFAULT.withMeter(work::addAndGet),
-        (done, keys) -> {},
+        (_, _) -> {},
         tally -> {
           assertThat(tally.outcome()).isEqualTo(Outcome.NOT_LINEARIZABLE);
           workAtOutcome.add(work.get());
@@ -529,7 +529,7 @@ class LinearizabilityTest {
             store(
                 List.of(put(1, "x", "a", 0, 10), put(2, "x", "b", 0, 10), get(3, "y", "z", 0, 10))),
             new SearchLimits(1, 1000),
-            (done, keys) -> {});
+            (_, _) -> {});
 
     assertThat(verdict.unknowns()).hasSize(1);
     assertThat(verdict.outcome()).isEqualTo(Outcome.NOT_LINEARIZABLE);
@@ -558,7 +558,7 @@ class LinearizabilityTest {
       operations.add(get(2, "x", read, 10L * i + 6, 10L * i + 9));
     }
 
-    NotLinearizable failure = Linearizability.check(store(operations)).failures().get(0);
+    NotLinearizable failure = Linearizability.check(store(operations)).failures().getFirst();
 
     assertThat(failure.wrongOperation().invoked()).isEqualTo(7_006);
     assertThat(failure.subHistory()).hasSize(2);

@@ -19,7 +19,7 @@ class MissedOperationTest {
   private record Log(String text) implements Model.State {
     @Override
     public Model.State after(Operation operation) {
-      String next = text + ((Value.Text) operation.arguments().get(0)).text();
+      String next = text + ((Value.Text) operation.arguments().getFirst()).text();
       boolean right = operation.answer() == null || operation.answer().equals(new Value.Text(next));
       return right ? new Log(next) : null;
     }
@@ -30,7 +30,7 @@ class MissedOperationTest {
     Value answer = result == null ? null : new Value.Text(result);
     operations.add(
         new Operation(0, "append", "", List.of(new Value.Text(text)), answer, begin, begin + 5));
-    return operations.get(operations.size() - 1);
+    return operations.getLast();
   }
 
   private Optional<MissedOperation> missedBy(Operation wrong) {

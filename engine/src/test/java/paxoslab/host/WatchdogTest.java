@@ -22,7 +22,7 @@ class WatchdogTest {
       BEGUN.countDown();
       try {
         END.await();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
       return 1;

@@ -105,7 +105,7 @@ class DirectoryEntriesTest {
   @Test
   void backslashesInNamesCountAsSlashes() throws IOException {
     write("x\\PaxosPeer.java");
-    assertThat(accepted(dir).sources().get(0).path()).isEqualTo("x/PaxosPeer.java");
+    assertThat(accepted(dir).sources().getFirst().path()).isEqualTo("x/PaxosPeer.java");
     write("x\\..\\PaxosPeer.java");
     assertThat(refusal(dir)).startsWith("./x\\..\\PaxosPeer.java climbs out of the submission; ");
   }

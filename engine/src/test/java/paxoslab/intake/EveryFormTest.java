@@ -336,7 +336,7 @@ class EveryFormTest {
   void nestedArchiveWithTheMainSourceIsOpened(Form form) throws IOException {
     byte[] project =
         Packed.zip(zip -> Packed.add(zip, new ZipArchiveEntry("src/PaxosPeer.java"), bytes(PEER)));
-    files.put("report.zip", Packed.zip(zip -> {}));
+    files.put("report.zip", Packed.zip(_ -> {}));
     files.put("submission-1.zip", project);
 
     assertThat(accepted(form.pack(dir, files)).sources())

@@ -229,6 +229,6 @@ class ZipEntriesTest {
 
   @Test
   void emptyZipIsRejectedForLackingTheMainSource() throws IOException {
-    assertThat(refusal(zip(out -> {}))).startsWith("no PaxosPeer.java of package ");
+    assertThat(refusal(zip(_ -> {}))).startsWith("no PaxosPeer.java of package ");
   }
 }

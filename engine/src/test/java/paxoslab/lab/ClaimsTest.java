@@ -37,7 +37,7 @@ class ClaimsTest {
   private static Solution claiming(String code) {
     Sources reference = LAB.referenceInStudentPackage(ROOT);
     Map<String, String> files = new TreeMap<>(reference.files());
-    files.replaceAll((file, text) ->
+    files.replaceAll((_, text) ->
         text.replaceAll("env\\.claim\\(.*", "").replace("env.spawn(", code + " env.spawn("));
     return SolutionCompiler.compile(reference.with("ada", files));
   }

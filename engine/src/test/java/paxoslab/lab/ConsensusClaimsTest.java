@@ -52,7 +52,7 @@ class ConsensusClaimsTest {
     long between =
         index
             .eventsBefore(last.id(), Send.class)
-            .filter(send -> send.id() > failure.evidence().get(0) && send.to() == last.to())
+            .filter(send -> send.id() > failure.evidence().getFirst() && send.to() == last.to())
             .filter(send -> send.msg().equals(last.msg()))
             .count();
 

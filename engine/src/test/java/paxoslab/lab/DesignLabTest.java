@@ -52,7 +52,7 @@ class DesignLabTest {
   @Test
   void theReportEndsWithTheCosts() {
     Report report =
-        new Report(Palette.PLAIN, new RunAgain(ROOT, ROOT, "reference"), test -> Optional.empty());
+        new Report(Palette.PLAIN, new RunAgain(ROOT, ROOT, "reference"), _ -> Optional.empty());
     List<String> lines = report.text(REFERENCE).lines().toList();
     assertThat(lines.subList(lines.size() - COSTS.size(), lines.size()))
         .zipSatisfy(
@@ -66,7 +66,7 @@ class DesignLabTest {
 
   @Test
   void theResultsFileHasTheCosts() {
-    String json = new ResultsFile(ROOT, test -> Optional.empty()).json(REFERENCE);
+    String json = new ResultsFile(ROOT, _ -> Optional.empty()).json(REFERENCE);
     JsonObject test =
         JsonParser.parseString(json)
             .getAsJsonObject()
@@ -75,6 +75,6 @@ class DesignLabTest {
             .getAsJsonObject();
     JsonObject cost = test.getAsJsonArray("costs").get(0).getAsJsonObject();
     assertThat(cost.keySet()).containsExactly("name", "value", "reference");
-    assertThat(cost.get("value").getAsDouble()).isEqualTo(COSTS.get(0).value());
+    assertThat(cost.get("value").getAsDouble()).isEqualTo(COSTS.getFirst().value());
   }
 }

@@ -96,7 +96,7 @@ class EveryLawTest {
   /** The lab in which these invariants only warn, so that a run continues after them. */
   static InstalledLab withWarnings(InstalledLab lab, Predicate<String> ids) {
     InvocationHandler handler =
-        (proxy, method, arguments) ->
+        (_, method, arguments) ->
             method.getName().equals("laws")
                 ? lab.declaration().laws().stream()
                     .map(law -> ids.test(law.rule().id()) ? law.asAdvice() : law)

@@ -61,9 +61,9 @@ class LabHistoryTest {
     all.add(ofKv("get", "", "a", null, 41));
     Model model = Labs.find("kv", ProjectRoot.ofProcess()).model();
 
-    NotLinearizable failure = Linearizability.check(new History(model, all)).failures().get(0);
+    NotLinearizable failure = Linearizability.check(new History(model, all)).failures().getFirst();
 
-    assertThat(failure.subHistory()).containsExactly(all.get(0), all.get(41));
+    assertThat(failure.subHistory()).containsExactly(all.getFirst(), all.get(41));
   }
 
   @Test
@@ -72,7 +72,7 @@ class LabHistoryTest {
     List<Value> write = List.of(new Value.Text("b"), new Value.Text("2"));
     List<Operation> all =
         List.of(
-            new Operation(0, "put", "", List.of(keys.get(0), new Value.Text("1")), null, 0, 5),
+            new Operation(0, "put", "", List.of(keys.getFirst(), new Value.Text("1")), null, 0, 5),
             new Operation(1, "put", "", write, null, 0, 5),
             new Operation(0, "swap", "", keys, null, 10, 15),
             ofKv("get", "", "a", null, 3));
@@ -116,7 +116,7 @@ class LabHistoryTest {
     List<String> words = List.of(call.split(" "));
     List<Value> arguments = words.stream().skip(1).<Value>map(Value.Text::new).toList();
     Value answer = result == null ? null : new Value.Text(result);
-    return new Operation(client, words.get(0), "", arguments, answer, from, to);
+    return new Operation(client, words.getFirst(), "", arguments, answer, from, to);
   }
 
   private static Operation ofKv(
@@ -191,7 +191,7 @@ class LabHistoryTest {
     lines.add(add(99, 1, -1, 20, 30));
     History history = read(lines.toArray(String[]::new));
     SearchLimits few = new SearchLimits(64, 1_000);
-    assertThat(Linearizability.check(history, few, (done, keys) -> {}).outcome())
+    assertThat(Linearizability.check(history, few, (_, _) -> {}).outcome())
         .isEqualTo(HistoryVerdict.Outcome.UNKNOWN);
   }
 
@@ -205,7 +205,7 @@ class LabHistoryTest {
     AtomicLong work = new AtomicLong();
     SearchLimits limits = new SearchLimits(64, 100_000).withMeter(work::addAndGet);
     HistoryVerdict verdict =
-        Linearizability.check(read(lines.toArray(String[]::new)), limits, (done, keys) -> {});
+        Linearizability.check(read(lines.toArray(String[]::new)), limits, (_, _) -> {});
     assertThat(verdict.outcome()).isEqualTo(HistoryVerdict.Outcome.NOT_LINEARIZABLE);
     assertThat(work.get()).isBetween(1L, 700_000L);
   }

@@ -154,7 +154,9 @@ class LabLessonsTest {
     LessonResult slow = play("reference", "Y03");
 
     assertThat(slow.passed()).isTrue();
-    assertThat(slow.runs().get(0).advice()).extracting(Finding::ruleId).containsExactly("progress");
+    assertThat(slow.runs().getFirst().advice())
+        .extracting(Finding::ruleId)
+        .containsExactly("progress");
     assertThat(failure("Y04").ruleId()).isEqualTo("progress");
     assertThat(failure("Y05").ruleId()).as("on another channel").isEqualTo("progress");
   }

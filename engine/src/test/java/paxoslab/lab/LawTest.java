@@ -62,7 +62,7 @@ class LawTest {
     return Law.of("one-promise", "A peer promises one ballot.")
         .answers(
             PrepareArgs.class,
-            (now, prepare, answer) ->
+            (now, _, answer) ->
                 now.mustStay(now.node(), answer.n(), "{p} said {new}, and had said {old} before."));
   }
 
@@ -70,7 +70,7 @@ class LawTest {
     return Law.of("ballot-rises", "A promise is never below an earlier one.")
         .answers(
             PrepareArgs.class,
-            (now, prepare, answer) ->
+            (now, _, answer) ->
                 now.mustNotFall(now.node(), answer.n(), "{p} said {new}, but knew of {old}."));
   }
 
@@ -105,8 +105,7 @@ class LawTest {
     Law deadline =
         Law.of("in-time", "No promise is late.")
             .answers(
-                PrepareArgs.class,
-                (now, prepare, answer) -> now.breaksByItself("It is " + now.time() + "."));
+                PrepareArgs.class, (now, _, _) -> now.breaksByItself("It is " + now.time() + "."));
 
     assertThat(findings(TraceReader.read(file).trace().events(), deadline)).hasSize(violations);
     // Earlier versions wrote timing faults without this field.
@@ -118,7 +117,7 @@ class LawTest {
     return Law.of("ballot-number", "No promise.")
         .answers(
             PrepareArgs.class,
-            (now, prepare, answer) ->
+            (now, _, _) ->
                 now.cause("{p} promises entry 7")
                     .breaksByItself("{p} promised only \"x\" in lastTerm, unlike p2."));
   }
@@ -127,7 +126,7 @@ class LawTest {
   void wordingChangesNoFact() {
     run.prepare(0, 1, 5);
 
-    Facts facts = findings(misleading()).get(0).facts();
+    Facts facts = findings(misleading()).getFirst().facts();
 
     assertThat(facts)
         .usingRecursiveComparison()
@@ -139,9 +138,8 @@ class LawTest {
   private Finding violation(Consumer<Moment> check) {
     run.prepare(0, 1, 5);
     Law law =
-        Law.of("one", "No promise.")
-            .answers(PrepareArgs.class, (now, prepare, answer) -> check.accept(now));
-    return findings(law).get(0);
+        Law.of("one", "No promise.").answers(PrepareArgs.class, (now, _, _) -> check.accept(now));
+    return findings(law).getFirst();
   }
 
   @Test
@@ -206,12 +204,12 @@ class LawTest {
             .shows("n")
             .answers(
                 PrepareArgs.class,
-                (now, prepare, answer) ->
+                (now, _, _) ->
                     now.step("{p} promises")
                         .commands("a", "")
                         .involves("p2")
                         .breaks("Wrong.", now.sent().commands("b").entry(3).shows("seq")));
-    Facts facts = findings(law).get(0).facts();
+    Facts facts = findings(law).getFirst().facts();
 
     assertThat(facts.nodes()).containsExactly(1, 2);
     assertThat(facts.values()).containsExactly("a", "b");
@@ -230,10 +228,10 @@ class LawTest {
         Law.of("one", "One ballot.")
             .answers(
                 PrepareArgs.class,
-                (now, prepare, answer) ->
+                (now, _, answer) ->
                     now.step("{p} tells {other} %d %s", answer.n(), "{p}%")
                         .mustStay(now.node(), answer.n(), "Two."));
-    assertThat(findings(law).get(0).steps())
+    assertThat(findings(law).getFirst().steps())
         .containsExactly(
             new Finding.Step(first, "p1 tells p0 5 {p}%"),
             new Finding.Step(run.last() - 1, "p1 tells p2 6 {p}%"));
@@ -246,9 +244,9 @@ class LawTest {
         Law.of("silence", "Nobody answers.")
             .answers(
                 PrepareArgs.class,
-                (now, prepare, answer) ->
+                (now, _, _) ->
                     now.asks("Why?").breaks("{p} answered.", now.sent().cause("{p} asks")));
-    Finding finding = findings(law).get(0);
+    Finding finding = findings(law).getFirst();
     TraceEvent sent = run.trace().events().get(finding.blamed().orElseThrow().event());
     assertThat(finding.steps())
         .extracting(Finding.Step::text)
@@ -264,7 +262,7 @@ class LawTest {
     run.prepare(0, 1, 5);
     Law law =
         Law.of("silence", "Nobody asks.")
-            .sends(PrepareArgs.class, (now, prepare) -> now.breaks("{p} asked.", List.of()));
+            .sends(PrepareArgs.class, (now, _) -> now.breaks("{p} asked.", List.of()));
     assertThat(findings(law)).extracting(Finding::text).containsExactly("p0 asked.");
   }
 
@@ -284,7 +282,7 @@ class LawTest {
         Law.of("keeps-old", "It goes.")
             .answers(
                 PrepareArgs.class,
-                (now, prepare, answer) -> {
+                (now, _, _) -> {
                   if (now.hasOnDisk(old) && !now.hasOnDisk(latest)) {
                     now.breaksByItself("It is still there.");
                   }
@@ -301,8 +299,8 @@ class LawTest {
     run.prepare(0, 1, 5);
     Law text =
         Law.of("text", "It stays.")
-            .sends(PrepareArgs.class, (now, m) -> now.mustStay("text", "", "{new} was {old}."))
-            .receives(PrepareArgs.class, (now, m) -> now.mustStay("text", "a", "{new} was {old}."));
+            .sends(PrepareArgs.class, (now, _) -> now.mustStay("text", "", "{new} was {old}."))
+            .receives(PrepareArgs.class, (now, _) -> now.mustStay("text", "a", "{new} was {old}."));
     assertThat(findings(text)).extracting(Finding::text).containsExactly("a was \"\".");
   }
 
@@ -340,11 +338,11 @@ class LawTest {
     run.prepare(0, 1, 5);
     findings(
         Law.of("none", "None.")
-            .sends(PrepareArgs.class, (now, m) -> seen.add(now.node() + " asks " + now.other()))
-            .receives(PrepareArgs.class, (now, m) -> seen.add(now.node() + " gets it"))
-            .answers(PrepareArgs.class, (now, m, r) -> seen.add(now.node() + " says " + r.ok()))
+            .sends(PrepareArgs.class, (now, _) -> seen.add(now.node() + " asks " + now.other()))
+            .receives(PrepareArgs.class, (now, _) -> seen.add(now.node() + " gets it"))
+            .answers(PrepareArgs.class, (now, _, r) -> seen.add(now.node() + " says " + r.ok()))
             .receivesAnswer(
-                PrepareArgs.class, (now, m, r) -> seen.add(now.node() + " hears " + now.other())));
+                PrepareArgs.class, (now, _, _) -> seen.add(now.node() + " hears " + now.other())));
     assertThat(seen).containsExactly("p0 asks p1", "p1 gets it", "p1 says true", "p0 hears p1");
   }
 
@@ -357,7 +355,7 @@ class LawTest {
         Law.of("count", "It counts.")
             .receivesAnswer(
                 PrepareArgs.class,
-                (now, prepare, answer) -> {
+                (now, _, answer) -> {
                   yes.add("p0", answer.n(), now);
                   counted.add(yes.upTo("p0", 2));
                 }));
@@ -385,7 +383,7 @@ class LawTest {
     run.prepare(0, 1, 5);
     Law polite =
         Law.of("polite", "Nobody asks.")
-            .sends(PrepareArgs.class, (now, prepare) -> now.breaksByItself("p0 asked."))
+            .sends(PrepareArgs.class, (now, _) -> now.breaksByItself("p0 asked."))
             .asAdvice();
     assertThat(findings(polite)).extracting(Finding::severity).containsExactly(Severity.ADVICE);
   }
@@ -395,7 +393,7 @@ class LawTest {
     run.prepare(0, 1, 5);
     Law wrong =
         Law.of("wrong", "It fails.")
-            .sends(PrepareArgs.class, (now, prepare) -> List.of().get(prepare.n()));
+            .sends(PrepareArgs.class, (_, prepare) -> List.of().get(prepare.n()));
     assertThatThrownBy(() -> findings(wrong))
         .isInstanceOf(SolutionException.class)
         .hasMessageContainingAll("the lab's invariant wrong ended with", "tell your staff");

@@ -365,7 +365,7 @@ class NewLabTest {
     InstalledLab lab = Labs.find("lock", root);
     Solution staff = SolutionCompiler.compile(lab.sources("reference", root));
     try (CarrierPool pool = new CarrierPool()) {
-      SeedRun run = new LessonRunner(staff, pool).run(LessonMethod.of(lab).get(0), 1);
+      SeedRun run = new LessonRunner(staff, pool).run(LessonMethod.of(lab).getFirst(), 1);
       assertThat(run.failure().orElseThrow().text())
           .startsWith("labs/lock: the model's swap " + reason);
     }
@@ -404,7 +404,8 @@ class NewLabTest {
   void solutionOfAnotherLabFailsAsNotImplemented() throws IOException {
     InstalledLab lab = lab();
     try (CarrierPool pool = new CarrierPool()) {
-      SeedRun run = new LessonRunner(GoodPeer.solution(), pool).run(LessonMethod.of(lab).get(0), 1);
+      SeedRun run =
+          new LessonRunner(GoodPeer.solution(), pool).run(LessonMethod.of(lab).getFirst(), 1);
       assertThat(run.failure())
           .hasValueSatisfying(f -> assertThat(f.ruleId()).isEqualTo("not-implemented"));
     }

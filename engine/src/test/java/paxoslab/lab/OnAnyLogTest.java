@@ -132,7 +132,7 @@ class OnAnyLogTest {
     String right = "List.copyOf(latest.values()));";
     String wrong = "(List) List.of(latest));";
     Map<String, String> files = new TreeMap<>(store().files());
-    files.compute("Values.java", (name, text) -> text.replace(right, wrong));
+    files.compute("Values.java", (_, text) -> text.replace(right, wrong));
     Solution store = SolutionCompiler.compile(store().with("forgetful", files));
     Finding finding = failure(store, raft("snapshots/callbacks"), "J02");
     assertThat(finding).extracting(Finding::where).isNull();
@@ -151,7 +151,7 @@ class OnAnyLogTest {
     Sources raft = Labs.find("raft", PROJECT).referenceInStudentPackage(PROJECT);
     Map<String, String> files = new TreeMap<>(raft.files());
     files.compute(
-        "SharedText.java", (name, text) -> text.replace("text +=", "text.charAt(-1); text +="));
+        "SharedText.java", (_, text) -> text.replace("text +=", "text.charAt(-1); text +="));
     Solution wrong = SolutionCompiler.compile(raft.with("throwing", files));
     assertThat(failure(SolutionCompiler.compile(store()), wrong, "J01"))
         .extracting(Finding::where)
@@ -178,7 +178,7 @@ class OnAnyLogTest {
     Map<String, String> files = new TreeMap<>(store().files());
     files.compute(
         "StoreServer.java",
-        (name, text) ->
+        (_, text) ->
             text.replace("new Values()", "own")
                 .replace("  @Override", "  private final Values own = new Values();\n  @Override")
                 .replace(
@@ -192,14 +192,14 @@ class OnAnyLogTest {
                     """));
     files.compute(
         "Values.java",
-        (name, text) ->
+        (_, text) ->
             text.replaceFirst(
                 "}\\s*$",
                 "String get(String key) { return values.getOrDefault(key, new Value(key, \"\")).text(); } }"));
     Solution reading = SolutionCompiler.compile(store().with("reading", files));
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(reading.onPeersOf(raft("snapshots/callbacks")), pool);
-      SeedRun run = runner.run(LessonMethod.of(Labs.find("kv", PROJECT)).get(0), 1);
+      SeedRun run = runner.run(LessonMethod.of(Labs.find("kv", PROJECT)).getFirst(), 1);
       assertThat(run.failure()).isEmpty();
       // The leader's first entry, a put and two appends; none for the three gets.
       DiskRecords disks = new DiskRecords(run.trace().events());

@@ -65,7 +65,7 @@ class OtherSolutionsTest {
       lessons.add(ExplorationTests.withoutCrashes(lab));
       Set<String> crashing =
           CRASHING.computeIfAbsent(
-              lab.name(), name -> ExplorationTests.crashingServerKinds(lab, runner));
+              lab.name(), _ -> ExplorationTests.crashingServerKinds(lab, runner));
       if (!crashing.isEmpty()) {
         lessons.add(ExplorationTests.withCrashes(lab.withCrashableServers(crashing)));
       }

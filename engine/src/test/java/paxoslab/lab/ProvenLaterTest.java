@@ -24,7 +24,7 @@ class ProvenLaterTest {
 
     assertThat(finding.text()).startsWith(words);
     assertThat(finding.where()).isNotNull();
-    assertThat(finding.at()).isLessThan(finding.evidence().get(finding.evidence().size() - 1));
+    assertThat(finding.at()).isLessThan(finding.evidence().getLast());
   }
 
   @Test

@@ -113,7 +113,7 @@ class ProvidedCodeTest {
     Sources reference = lab.sourcesWithoutBase(REFERENCE, ROOT);
     Map<String, String> files = new TreeMap<>(reference.files());
     files.compute(
-        "StoreServer.java", (name, text) -> text.replace(REPLICATE, REPLICATE + inConstructor));
+        "StoreServer.java", (_, text) -> text.replace(REPLICATE, REPLICATE + inConstructor));
     return reference.with("busy", files);
   }
 

@@ -55,7 +55,7 @@ class RareMomentsTest {
               .findFirst();
 
       assertThat(failing).as("a default seed of %s that fails in %s", id, kind).isPresent();
-      Trace replayed = runner.replay(test, failing.orElseThrow(), (heard, next) -> {});
+      Trace replayed = runner.replay(test, failing.orElseThrow(), (_, _) -> {});
       assertThat(TraceHash.of(replayed)).isEqualTo(TraceHash.of(failing.orElseThrow()));
     }
   }
@@ -66,7 +66,7 @@ class RareMomentsTest {
         .map(Choice::key)
         .filter(key -> key.matches("swarm/.*-\\d"))
         .forEach(cycles::add);
-    return cycles.get(cycles.size() - 1);
+    return cycles.getLast();
   }
 
   private static Solution withBug(InstalledLab lab, String style, String bug) throws IOException {

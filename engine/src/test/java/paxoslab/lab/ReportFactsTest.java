@@ -316,7 +316,7 @@ class ReportFactsTest {
         mutated("backup", "ViewServer.java", "begin(view.backup(), idle());", "{}", "V04");
     Finding failure = run.failure().orElseThrow();
     RunIndex index = new RunIndex(run.trace().events());
-    long lastPing = index.event(failure.marks().get(0)).orElseThrow().t();
+    long lastPing = index.event(failure.marks().getFirst()).orElseThrow().t();
     long shown = index.event(failure.at()).orElseThrow().t();
 
     assertThat(failure.text()).contains(" " + (shown - lastPing) / 1_000 + " ms");
@@ -410,7 +410,7 @@ class ReportFactsTest {
 
     assertThat(failure.ruleId()).isEqualTo("progress");
     assertThat(failure.text()).contains("1 by g1", "2 by g2", "g2 to itself");
-    assertThat(index.event(failure.evidence().get(0)).orElseThrow())
+    assertThat(index.event(failure.evidence().getFirst()).orElseThrow())
         .isInstanceOf(TraceEvent.Send.class);
   }
 

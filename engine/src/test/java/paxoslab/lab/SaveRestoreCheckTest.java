@@ -206,7 +206,7 @@ class SaveRestoreCheckTest {
   @Test
   void childProcessReportsTheSameViolations() {
     try (ChildHosts hosts = new ChildHosts(omitsTable, Jail.best(), ChildLimits.DEFAULT)) {
-      GradedHosts graded = new GradedHosts(hosts, (id, seed) -> OptionalInt.empty(), hosts);
+      GradedHosts graded = new GradedHosts(hosts, (_, _) -> OptionalInt.empty(), hosts);
       SeedRun run =
           new LessonRunner(omitsTable, pool, graded).run(FaultyRun.lesson(KV, CHECKED), 1);
       assertThat(run.failure()).contains(violation(omitsTable, CHECKED));

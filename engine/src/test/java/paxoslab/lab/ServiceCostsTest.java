@@ -158,7 +158,7 @@ class ServiceCostsTest {
     RunIndex index = new RunIndex(trace.events());
     assertThat(
             index
-                .event(found.evidence().get(0))
+                .event(found.evidence().getFirst())
                 .flatMap(index::request)
                 .orElseThrow()
                 .msg()
@@ -203,7 +203,7 @@ class ServiceCostsTest {
   @Test
   void childProcessReportsTheSameViolations() {
     try (ChildHosts hosts = new ChildHosts(wasteful, Jail.best(), ChildLimits.DEFAULT)) {
-      GradedHosts graded = new GradedHosts(hosts, (id, seed) -> OptionalInt.empty(), hosts);
+      GradedHosts graded = new GradedHosts(hosts, (_, _) -> OptionalInt.empty(), hosts);
       SeedRun run = new LessonRunner(wasteful, pool, graded).run(FaultyRun.lesson(lab, "Y03"), 1);
       assertThat(run.failure()).isEmpty();
       assertThat(run.advice()).hasSize(2).isEqualTo(run(wasteful, "Y03").advice());

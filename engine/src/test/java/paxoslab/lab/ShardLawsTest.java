@@ -81,13 +81,13 @@ class ShardLawsTest {
     events.add("\"send\"," + MESSAGE.formatted(2, 4, 6) + "\"msg\":" + give(1, 1, ""));
     List<Finding> findings = findings(events);
     assertThat(findings).hasSize(1);
-    return findings.get(0).text();
+    return findings.getFirst().text();
   }
 
   private List<Finding> findings(List<String> events) throws IOException {
     List<String> lines = new ArrayList<>();
     Path recorded = ProjectRoot.ofProcess().resolve("labs/shards/gallery/append-twice.jsonl");
-    lines.add(Files.readAllLines(recorded).get(0));
+    lines.add(Files.readAllLines(recorded).getFirst());
     for (int id = 0; id < events.size(); id++) {
       lines.add("{\"id\":%d,\"t\":%d,\"kind\":%s}".formatted(id, 1000 * id, events.get(id)));
     }

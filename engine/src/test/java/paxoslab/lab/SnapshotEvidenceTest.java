@@ -42,7 +42,7 @@ class SnapshotEvidenceTest {
     InstalledLab lab = Labs.find("snapshots", PROJECT);
     Sources reference = lab.referenceInStudentPackage(PROJECT);
     Map<String, String> files = new TreeMap<>(reference.files());
-    files.compute("RaftServer.java", (name, text) -> text.replace("text.restore(snapshot);", ""));
+    files.compute("RaftServer.java", (_, text) -> text.replace("text.restore(snapshot);", ""));
     LessonMethod test =
         LessonMethod.of(lab).stream()
             .filter(candidate -> candidate.id().equals("U02"))

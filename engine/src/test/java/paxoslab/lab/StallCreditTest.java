@@ -25,7 +25,7 @@ class StallCreditTest {
   private int earned(boolean partial, Law... laws) throws NoSuchMethodException {
     Decoder decoder = new Decoder(getClass().getClassLoader());
     LawChecks checks =
-        new LawChecks(trace.header(), List.of(laws), decoder, false, trace.events(), any -> {});
+        new LawChecks(trace.header(), List.of(laws), decoder, false, trace.events(), _ -> {});
     Finding reported = checks.causeOf(Finding.of(Rules.LESSON, "no leader"));
     LessonMethod lesson =
         new LessonMethod(

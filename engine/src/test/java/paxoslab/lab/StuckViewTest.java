@@ -52,7 +52,7 @@ class StuckViewTest {
     Finding failure = run.failure().orElseThrow();
     assertThat(failure.peer()).as("the view service").isZero();
     TraceEvent first =
-        new RunIndex(run.trace().events()).event(failure.marks().get(0)).orElseThrow();
+        new RunIndex(run.trace().events()).event(failure.marks().getFirst()).orElseThrow();
     assertThat(first)
         .isInstanceOfSatisfying(
             TraceEvent.Reply.class, reply -> assertThat(reply.to()).as("the backup").isEqualTo(2));

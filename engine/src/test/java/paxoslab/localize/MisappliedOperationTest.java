@@ -85,7 +85,7 @@ class MisappliedOperationTest {
           new TraceEvent.StatusIs(events.size(), 0, 0, seq, Fate.CHOSEN, chosen, NONE, null));
     }
     int id = events.size();
-    String value = held.get(held.size() - 1);
+    String value = held.getLast();
     GetReply reply = new GetReply(KvResult.DONE, value);
     events.add(new TraceEvent.Deliver(id, 0, asked, 3, 0, asked));
     events.add(new TraceEvent.Reply(id + 1, 0, asked, 0, 3, reply, id, null));
@@ -93,7 +93,7 @@ class MisappliedOperationTest {
     events.add(new TraceEvent.Return(id + 3, 0, 3, "get", 0, new Value.Text(value), id + 2));
     Trace trace = new Trace(TraceBuilder.peers(4).trace().header(), List.of(), events, List.of());
     return new FailedRun(
-        () -> new Server(heard, held), trace, wrong.at(id + 3, 3), any -> Optional.empty());
+        () -> new Server(heard, held), trace, wrong.at(id + 3, 3), _ -> Optional.empty());
   }
 
   private int call(int client, String op, String text, Request<?> request) {

@@ -89,7 +89,7 @@ class RecordReaderTest {
     run.disk(1, DiskOp.WRITE, name, run.deliver(accept).last()).accepted(accept);
     int restart = run.kill(1).restart(1).last();
     run.prepare(2, 1, 5);
-    return explain(run.trace(), run.findings().get(0), restart, record);
+    return explain(run.trace(), run.findings().getFirst(), restart, record);
   }
 
   private static Finding explain(Trace trace, Finding finding, int restart, Value... record) {
@@ -100,7 +100,7 @@ class RecordReaderTest {
             List.of(
                 new RecordedStimulus(1, 0, new Stimulus.Created(), TraceEvent.NONE),
                 new RecordedStimulus(1, 0, new Stimulus.Restart(disk, List.of()), restart)));
-    return CauseRanking.explain(new FailedRun(() -> peer, trace, finding, any -> Optional.empty()));
+    return CauseRanking.explain(new FailedRun(() -> peer, trace, finding, _ -> Optional.empty()));
   }
 
   /** A peer that reads its record when it restarts. */

@@ -29,7 +29,7 @@ import paxoslab.trace.TraceEvent;
 /** A stall's report shows the waits and calls of peers that are written in different styles. */
 @Tag("slow")
 class StallReportTest {
-  private static final LessonMethod TEST = LessonMethod.in(List.of(Outage.class)).get(0);
+  private static final LessonMethod TEST = LessonMethod.in(List.of(Outage.class)).getFirst();
   private static final String BACKOFF =
       "env.sleep(Duration.ofMillis(50 + env.random().nextInt(100 * Math.min(round, 8))));";
 

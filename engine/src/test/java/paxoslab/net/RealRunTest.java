@@ -224,8 +224,7 @@ class RealRunTest {
   @Test
   void connectionWithoutTheRunsTokenIsRejected() throws IOException {
     try (ServerLinks links = new ServerLinks(1, "secret")) {
-      links.open(
-          new Reactor(solution, new Incarnation(1, true, 0, 0, 0), entry -> {}, () -> 0, links));
+      links.open(new Reactor(solution, new Incarnation(1, true, 0, 0, 0), _ -> {}, () -> 0, links));
       try (Socket other = new Socket(InetAddress.getLoopbackAddress(), links.port())) {
         other.getOutputStream().write("guess!".getBytes(StandardCharsets.US_ASCII));
         assertThat(other.getInputStream().read()).as("the end of the connection").isEqualTo(-1);

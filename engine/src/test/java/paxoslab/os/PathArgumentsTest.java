@@ -13,7 +13,7 @@ class PathArgumentsTest {
     Predicate<String> lacksPercent = text -> !text.contains("%");
     Path lab = Path.of("100%/lab").toAbsolutePath();
 
-    assertThat(PathArguments.format(lab, lab, text -> true)).isEqualTo(lab.toString());
+    assertThat(PathArguments.format(lab, lab, _ -> true)).isEqualTo(lab.toString());
     assertThat(PathArguments.format(lab, lab, lacksPercent)).isEqualTo(".");
     assertThat(PathArguments.format(lab, lab.resolve("labs"), lacksPercent)).isEqualTo("..");
     assertThat(PathArguments.format(lab.resolve("lib"), lab, lacksPercent)).isEqualTo("lib");

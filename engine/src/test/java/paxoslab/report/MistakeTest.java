@@ -17,7 +17,7 @@ class MistakeTest {
       LessonRunner runner = new LessonRunner(PeerSource.peer("peers.get(99);", ""), pool);
       LessonResult result = runner.run(OneStart.LESSON, RunOptions.defaults());
 
-      assertThat(result.runs().get(0).events()).isZero();
+      assertThat(result.runs().getFirst().events()).isZero();
       assertThat(Mistake.of(result).cost()).doesNotContain("not run");
     }
   }

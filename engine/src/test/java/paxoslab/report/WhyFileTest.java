@@ -46,7 +46,7 @@ class WhyFileTest {
   private void write(Hints hints, LessonResult... results) throws IOException {
     RunAgain commands = new RunAgain(ROOT, ROOT, "skeleton");
     Report report =
-        new Report(Palette.PLAIN, commands, l -> Optional.empty(), hints, CodeLines.NONE);
+        new Report(Palette.PLAIN, commands, _ -> Optional.empty(), hints, CodeLines.NONE);
     Map<String, List<String>> why = new LinkedHashMap<>();
     for (LessonResult result : results) {
       why.put(result.lesson().id(), report.steps(result));
@@ -74,7 +74,7 @@ class WhyFileTest {
             Runs.passed(lesson("A02", "T", 1)),
             failed(lesson("A03", "T", 1), finding("stable", "p2 changes.", "P.java:9")));
 
-    assertThat(new Report(Palette.PLAIN, commands, l -> Optional.empty()).everything(grading))
+    assertThat(new Report(Palette.PLAIN, commands, _ -> Optional.empty()).everything(grading))
         .contains("A01 A03", "1 of 3 tests")
         .doesNotContain("A02");
   }
@@ -166,6 +166,6 @@ class WhyFileTest {
   }
 
   private Optional<String> next(String which) throws IOException {
-    return file.revealNextHint(which, (hints, trace) -> "");
+    return file.revealNextHint(which, (_, _) -> "");
   }
 }

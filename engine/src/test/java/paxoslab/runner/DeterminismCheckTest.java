@@ -82,7 +82,7 @@ class DeterminismCheckTest {
   void peerThatDependsOnlyOnItsSeedIsDeterministic() {
     LessonResult result = play(GoodPeer.solution());
     assertThat(result.passed()).isTrue();
-    assertThat(result.runs().get(0).advice()).isEmpty();
+    assertThat(result.runs().getFirst().advice()).isEmpty();
   }
 
   @Test

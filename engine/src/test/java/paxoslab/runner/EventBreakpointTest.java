@@ -19,7 +19,7 @@ import paxoslab.trace.TraceEvent;
 
 /** A replay finds the step of a recorded event, whatever was printed, and stays the same run. */
 class EventBreakpointTest {
-  private static final LessonMethod TEST = LessonMethod.in(List.of(Restarts.class)).get(0);
+  private static final LessonMethod TEST = LessonMethod.in(List.of(Restarts.class)).getFirst();
   private static final String CODE =
       """
       public void start(int seq, Object value) {

@@ -109,6 +109,6 @@ class FilledMemoryTest {
   private static SeedRun play(LessonRunner runner) {
     List<SeedRun> runs = runner.run(OneStart.LESSON, RunOptions.defaults()).runs();
     assertThat(runs).hasSize(1);
-    return runs.get(0);
+    return runs.getFirst();
   }
 }

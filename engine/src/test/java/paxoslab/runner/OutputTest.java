@@ -29,7 +29,7 @@ import paxoslab.trace.TraceEvent.Log;
 
 /** What nodes log and print reaches the trace and the report, and changes nothing else. */
 class OutputTest {
-  private static final LessonMethod WAITS = LessonMethod.in(List.of(Waiting.class)).get(0);
+  private static final LessonMethod WAITS = LessonMethod.in(List.of(Waiting.class)).getFirst();
 
   private final CarrierPool pool = new CarrierPool();
 
@@ -199,7 +199,7 @@ class OutputTest {
       })
   void discardedOutputStillRunsToString(String statement) {
     SeedRun explicit = runCountingConversions("counter.toString(); env.log(\"#\" + conversions);");
-    String lastLine = lines(explicit).get(lines(explicit).size() - 1);
+    String lastLine = lines(explicit).getLast();
     String count = lastLine.substring(lastLine.indexOf('#'));
 
     SeedRun run = runCountingConversions(statement);

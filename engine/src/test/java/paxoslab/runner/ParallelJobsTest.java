@@ -128,7 +128,7 @@ class ParallelJobsTest {
     List<LessonResult> results = new ArrayList<>();
     try (CarrierPool pool = new CarrierPool()) {
       LessonRunner runner = new LessonRunner(PEER, pool);
-      runner.useJobs(jobs, RunPlan.of(tests, RunOptions.defaults(), index -> {}, test -> false));
+      runner.useJobs(jobs, RunPlan.of(tests, RunOptions.defaults(), _ -> {}, _ -> false));
       tests.forEach(test -> results.add(runner.run(test, RunOptions.defaults())));
     }
     return results;
@@ -173,7 +173,7 @@ class ParallelJobsTest {
 
   @Test
   void shortCommandStartsNoJob() {
-    assertThat(grade(3, "J05").get(0).passed()).isTrue();
+    assertThat(grade(3, "J05").getFirst().passed()).isTrue();
     assertThat(RAN_IN_A_JOB).isEmpty();
   }
 
@@ -185,7 +185,7 @@ class ParallelJobsTest {
 
   @Test
   void stuckTaskFailsOnlyItsOwnTest() {
-    assertThat(between("J04")).isEqualTo(grade(1, "J04").get(0));
+    assertThat(between("J04")).isEqualTo(grade(1, "J04").getFirst());
     assertThat(RAN_IN_A_JOB).doesNotContain("J07");
   }
 

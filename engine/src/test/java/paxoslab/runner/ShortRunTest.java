@@ -86,7 +86,7 @@ class ShortRunTest {
     SeedRun failing = failing(lesson("noise"));
     ShrinkResult shrunk = runner.shrink(lesson("noise"), failing);
     assertThat(failing.events()).isGreaterThan(200);
-    assertThat(shrunk.trace().findings().get(0).ruleId())
+    assertThat(shrunk.trace().findings().getFirst().ruleId())
         .isEqualTo(failing.failure().orElseThrow().ruleId())
         .isEqualTo("promise-kept");
     // At most three of five acceptors promise one proposer, and one of them the other.
@@ -116,7 +116,7 @@ class ShortRunTest {
     SeedRun failing =
         good.run(lesson("budget"), RunOptions.defaults()).firstFailure().orElseThrow();
     ShrinkResult shrunk = good.shrink(lesson("budget"), failing);
-    assertThat(shrunk.trace().findings().get(0).ruleId()).isEqualTo("rpc-budget");
+    assertThat(shrunk.trace().findings().getFirst().ruleId()).isEqualTo("rpc-budget");
     assertThat(shrunk.trace().choices())
         .hasSizeLessThan(failing.trace().choices().size())
         .extracting(Choice::key)
@@ -159,7 +159,7 @@ class ShortRunTest {
         new LessonRunner(flawed, pool, new LocalHosts(flawed), () -> calls.add("run"), spent);
     RunOptions oneSeed = new RunOptions(0, failing(lesson("noise")).seed(), false);
 
-    LessonResult result = watched.run(lesson("noise"), oneSeed, verdict -> calls.add("verdict"));
+    LessonResult result = watched.run(lesson("noise"), oneSeed, _ -> calls.add("verdict"));
 
     assertThat(new FailureShortener().shorten(watched, result).shortest()).isNull();
     assertThat(result.passed()).isFalse();
@@ -174,7 +174,7 @@ class ShortRunTest {
         new LessonRunner(
             flawed, pool, new LocalHosts(flawed), () -> calls.add("run"), new ExplanationBudget());
     RunOptions oneSeed = new RunOptions(0, failing(lesson("noise")).seed(), false);
-    watched.run(lesson("noise"), oneSeed, result -> calls.add("verdict"));
+    watched.run(lesson("noise"), oneSeed, _ -> calls.add("verdict"));
     // Platform threads repeat a run that has failed on virtual ones.
     assertThat(calls.indexOf("verdict")).isOne();
     assertThat(calls).containsSequence("verdict", "run");

@@ -30,7 +30,7 @@ class TruncatedTraceTest {
       assertThat(failure.ruleId()).isEqualTo("run-limits");
       assertThat(run.printed()).isGreaterThan(4_000);
       assertThat(run.trace().events()).hasSizeBetween(100, 300);
-      TraceEvent last = run.trace().events().get(run.trace().events().size() - 1);
+      TraceEvent last = run.trace().events().getLast();
       assertThat(failure.at()).isLessThanOrEqualTo(last.id());
     }
   }

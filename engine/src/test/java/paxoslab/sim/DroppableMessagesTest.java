@@ -54,7 +54,7 @@ class DroppableMessagesTest {
     Rig first = play(new Rig(3, PEER, 4));
     TraceEvent.Deliver arrival = firstBetweenPeers(first);
     Rig replayed = with(first, new Choice(loss(first, arrival).key(), 501));
-    TraceEvent.Drop drop = replayed.events(TraceEvent.Drop.class).get(0);
+    TraceEvent.Drop drop = replayed.events(TraceEvent.Drop.class).getFirst();
     assertThat(drop.send()).isEqualTo(arrival.send());
     assertThat(drop.t()).isEqualTo(500);
     assertThat(replayed.events(TraceEvent.Deliver.class)).noneMatch(d -> d.rpc() == arrival.rpc());

@@ -58,7 +58,7 @@ class FaultModelTest {
       random = new Random(seed);
       List<ScriptedHost> hosts = new ArrayList<>();
       for (int node = 0; node < NODES; node++) {
-        hosts.add(new ScriptedHost(request -> new PrepareReply(true, 1, -1, null)));
+        hosts.add(new ScriptedHost(_ -> new PrepareReply(true, 1, -1, null)));
       }
       world = new World(new Stage(pool), hosts, PEERS, Choices.seeded(seed), this::observe, null);
     }
@@ -69,7 +69,7 @@ class FaultModelTest {
         for (int step = 0; step < 100; step++) {
           changeFaults(random.nextInt(NODES), random.nextInt(NODES));
           for (int call = 0; call < 3; call++) {
-            world.say(random.nextInt(NODES), random.nextInt(NODES), REQUEST, reply -> {});
+            world.say(random.nextInt(NODES), random.nextInt(NODES), REQUEST, _ -> {});
           }
           world.run(random.nextInt(4) * 700L);
         }

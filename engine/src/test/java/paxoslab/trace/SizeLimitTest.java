@@ -111,7 +111,7 @@ class SizeLimitTest {
     Trace stored = stored("t.jsonl", run, LIMIT).trace();
 
     assertThat(stored.header().omitted()).isEqualTo(new Header.Omitted(LIMIT, true, 0));
-    assertThat(stored.events()).hasSize(EVENTS).startsWith(run.events().get(0));
+    assertThat(stored.events()).hasSize(EVENTS).startsWith(run.events().getFirst());
     assertThat(stored.findings()).isEqualTo(run.findings());
   }
 
@@ -136,7 +136,7 @@ class SizeLimitTest {
     assertThat(TruncatedTrace.omitsViolation(stored)).isTrue();
     assertThat(stored.findings())
         .containsExactly(
-            run.findings().get(0),
+            run.findings().getFirst(),
             new Finding(
                 ViolatedRule.withId("late"),
                 Severity.HARD,

@@ -45,7 +45,7 @@ class EncoderTest {
             Encoder.encode(
                 List.of(new Entry(1, "a"), new Entry(1, "b")), before, new EncodedItems());
 
-    assertThat(now.items().get(0)).isSameAs(before.items().get(0));
+    assertThat(now.items().getFirst()).isSameAs(before.items().getFirst());
   }
 
   @Test

@@ -23,7 +23,7 @@ class PatchTest {
 
   private static final List<Consumer<List<Entry>>> SMALL_CHANGES =
       List.of(
-          log -> {},
+          _ -> {},
           log -> log.add(new Entry(1_000, "appended")),
           log -> log.add(300, new Entry(-1, "inserted")),
           log -> log.set(300, new Entry(300, "replaced")),
@@ -76,7 +76,7 @@ class PatchTest {
       case 1 -> "text";
       case 2 -> new Pair(any(random, depth - 1), any(random, depth - 1));
       default ->
-          IntStream.range(0, random.nextInt(6)).mapToObj(i -> any(random, depth - 1)).toList();
+          IntStream.range(0, random.nextInt(6)).mapToObj(_ -> any(random, depth - 1)).toList();
     };
   }
 

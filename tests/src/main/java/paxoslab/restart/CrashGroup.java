@@ -81,7 +81,7 @@ public final class CrashGroup {
    */
   public static void proposeAndCrashInPhaseTwo(Cluster cluster, int seq, int victim) {
     AtomicBoolean sent = new AtomicBoolean();
-    cluster.rule((message, choices) -> {
+    cluster.rule((message, _) -> {
       if (message.from() == victim
           && message.request() instanceof AcceptArgs accept
           && accept.seq() == seq) {

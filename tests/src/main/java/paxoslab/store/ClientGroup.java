@@ -60,7 +60,7 @@ public final class ClientGroup {
   /** A network fault that delays the other peers' messages to a server, but not its clients'. */
   public static Rule hearsLate(int server, Duration delay) {
     Verdict late = new Verdict.Delay(delay.toNanos() / 1_000);
-    return (message, choices) ->
+    return (message, _) ->
         message.to() == server && message.from() != server && !Messages.isOfStore(message.request())
             ? late
             : Verdict.PASS;

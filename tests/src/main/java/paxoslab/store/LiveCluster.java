@@ -70,7 +70,7 @@ public record LiveCluster(Assignment assignment, int servers) {
     return sizes.stream()
         .filter(size -> size <= LiveRun.MAX_PEERS)
         .max(Integer::compare)
-        .orElse(sizes.get(0));
+        .orElse(sizes.getFirst());
   }
 
   /** True if the assignment can have more than one server. */

@@ -24,7 +24,7 @@ import paxoslab.solution.UncheckedSolution;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class ChildHostsTest {
-  private static final LessonMethod LESSON = GradedSuite.lessons().get(0);
+  private static final LessonMethod LESSON = GradedSuite.lessons().getFirst();
   private static final RunOptions ONE_SEED = new RunOptions(1, null, false);
 
   private static final Map<String, String> FILES = Map.of("PaxosPeer.java", GoodPeer.source());

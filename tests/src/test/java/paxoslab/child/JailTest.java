@@ -33,7 +33,7 @@ import paxoslab.trace.Finding;
 @Tag("slow")
 class JailTest {
   private static final List<String> PROGRAM = List.of("java", "Main");
-  private static final Jail.Probe WORKS = jail -> Optional.empty();
+  private static final Jail.Probe WORKS = _ -> Optional.empty();
 
   private static final String NO_BWRAP =
       "NOT SANDBOXED: "
@@ -126,7 +126,7 @@ class JailTest {
 
   @Test
   void childThatFailsToStartIsNotBlamedOnTheSolution() {
-    assertThatThrownBy(() -> Jail.best("", false, jail -> Optional.of("no memory")))
+    assertThatThrownBy(() -> Jail.best("", false, _ -> Optional.of("no memory")))
         .isInstanceOf(ChildStartException.class)
         .hasMessageEndingWith("no memory");
     assertThatThrownBy(() -> ChildProcess.start("x", List.of("/no/such/java"), ChildLimits.DEFAULT))
@@ -291,7 +291,7 @@ class JailTest {
 
   private static Finding failureOf(Jail jail, String code) {
     var solution = UncheckedSolution.compile(PeerSource.files("", code));
-    LessonMethod lesson = GradedSuite.lessons().get(0);
+    LessonMethod lesson = GradedSuite.lessons().getFirst();
     try (CarrierPool pool = new CarrierPool();
         ChildHosts hosts = new ChildHosts(solution, jail, ChildLimits.DEFAULT)) {
       return new LessonRunner(solution, pool, hosts).run(lesson, 1).failure().orElseThrow();

@@ -109,7 +109,7 @@ class SameTraceTest {
     assertThat(there.trace().events()).isEqualTo(here.trace().events());
     assertThat(TraceHash.of(there.trace())).isEqualTo(TraceHash.of(here.trace()));
 
-    GradedHosts graded = new GradedHosts(hosts, (any, seed) -> OptionalInt.empty(), hosts);
+    GradedHosts graded = new GradedHosts(hosts, (_, _) -> OptionalInt.empty(), hosts);
     SeedRun inGrading = new LessonRunner(reference, pool, graded).run(lesson, 7);
     assertThat(inGrading.failure()).isEmpty();
     assertThat(inGrading.trace().events()).isEqualTo(here.trace().events());
@@ -136,7 +136,7 @@ class SameTraceTest {
       SeedRun there = new LessonRunner(durable, pool, own).run(lesson(id), 7);
       assertThat(there.trace()).isEqualTo(here.trace());
 
-      GradedHosts graded = new GradedHosts(own, (any, seed) -> OptionalInt.of(1), elsewhere);
+      GradedHosts graded = new GradedHosts(own, (_, _) -> OptionalInt.of(1), elsewhere);
       SeedRun inGrading = new LessonRunner(durable, pool, graded).run(lesson(id), 7);
       assertThat(inGrading.trace()).isEqualTo(here.trace());
       assertThat(graded.replayAlone()).isEmpty();

@@ -35,7 +35,7 @@ import paxoslab.trace.Finding;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("slow")
 class SoloReplayTest {
-  private static final SoloPlan PEER_1 = (lesson, seed) -> OptionalInt.of(1);
+  private static final SoloPlan PEER_1 = (_, _) -> OptionalInt.of(1);
 
   private final CarrierPool pool = new CarrierPool();
   private final Solution good = GoodPeer.solution();
@@ -75,7 +75,7 @@ class SoloReplayTest {
     LessonMethod test = Part.find("O03", ProjectRoot.ofProcess()).orElseThrow();
     try (ChildHosts servers = child(store);
         ChildHosts elsewhere = child(store)) {
-      GradedHosts hosts = new GradedHosts(servers, (id, seed) -> OptionalInt.of(2), elsewhere);
+      GradedHosts hosts = new GradedHosts(servers, (_, _) -> OptionalInt.of(2), elsewhere);
 
       assertThat(new LessonRunner(store, pool, hosts).run(test, 1).failure()).isEmpty();
       assertThat(hosts.replayAlone()).isEmpty();
@@ -96,7 +96,7 @@ class SoloReplayTest {
                 + " + rounds) * peers.size() + me;");
     try (ChildHosts peers = child(gossip);
         ChildHosts elsewhere = child(gossip)) {
-      GradedHosts none = new GradedHosts(peers, (l, s) -> OptionalInt.empty(), elsewhere);
+      GradedHosts none = new GradedHosts(peers, (_, _) -> OptionalInt.empty(), elsewhere);
       assertThat(play(gossip, none, "B05").passed()).as("without a replay").isTrue();
       assertThat(none.replayCount()).isZero();
 

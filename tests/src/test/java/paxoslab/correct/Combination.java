@@ -25,7 +25,7 @@ record Combination(Set<Freedom> freedoms) {
   static Combination seeded(int seed) {
     SplittableRandom random = new SplittableRandom(seed);
     Set<Freedom> drawn = EnumSet.allOf(Freedom.class);
-    drawn.removeIf(freedom -> random.nextBoolean());
+    drawn.removeIf(_ -> random.nextBoolean());
     if (drawn.contains(Freedom.DURABLE)) {
       // In part D, min() must rise without a further decision (section 15.2).
       drawn.remove(Freedom.RESENDS_DONE_WITH_DECISIONS);

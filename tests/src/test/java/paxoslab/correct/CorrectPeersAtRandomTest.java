@@ -52,7 +52,7 @@ class CorrectPeersAtRandomTest {
     List<String> alarms = new ArrayList<>();
     LongStream seeds = ONLY == null ? LongStream.rangeClosed(1, RUNS) : LongStream.of(ONLY);
     seeds
-        .takeWhile(seed -> alarms.size() < MAX_REPORTED_ALARMS)
+        .takeWhile(_ -> alarms.size() < MAX_REPORTED_ALARMS)
         .forEach(seed ->
             RandomRun.play(solution, pool, seed).stream()
                 .limit(1)
@@ -71,7 +71,7 @@ class CorrectPeersAtRandomTest {
   void correctPeerPassesExploredSchedules(String style) {
     RandomSearch search =
         new RandomSearch(new ScheduleRunner(Styles.solution(style), pool, new Scope(4, 2, 0)));
-    assertThat(search.run(1, () -> search.coverage().runs() < EXPLORED, c -> {}))
+    assertThat(search.run(1, () -> search.coverage().runs() < EXPLORED, _ -> {}))
         .map(failing -> failing.trace().findings())
         .isEmpty();
   }
@@ -82,7 +82,7 @@ class CorrectPeersAtRandomTest {
     Map<String, String> broken =
         Combination.of(Freedom.CALLS_ITSELF_DIRECTLY, Freedom.FINISHES_ITS_ROUND).sources();
     broken.computeIfPresent(
-        "Acceptor.java", (file, text) -> text.replace(" && n >= instance.promised", ""));
+        "Acceptor.java", (_, text) -> text.replace(" && n >= instance.promised", ""));
     Solution solution = SolutionCompiler.compile("broken", broken);
     assertThat(LongStream.rangeClosed(1, 300).boxed())
         .flatMap(seed -> RandomRun.play(solution, pool, seed))

@@ -105,7 +105,8 @@ class CorrectPeersTest {
     for (LessonMethod lesson : lessons(style)) {
       List<SeedRun> runs = runner.run(lesson, SEEDS).runs();
       if (mustFail.containsKey(lesson.id())) {
-        assertThat(runs.get(0).failure().map(Finding::ruleId)).contains(mustFail.get(lesson.id()));
+        assertThat(runs.getFirst().failure().map(Finding::ruleId))
+            .contains(mustFail.get(lesson.id()));
         continue;
       }
       for (SeedRun run : runs) {

@@ -95,7 +95,8 @@ class CorrectStoresTest {
     for (LessonMethod lesson : lessons(style)) {
       List<SeedRun> runs = runner.run(lesson, SEEDS).runs();
       if (tooMuch.containsKey(lesson.id())) {
-        assertThat(runs.get(0).failure().map(Finding::ruleId)).contains(tooMuch.get(lesson.id()));
+        assertThat(runs.getFirst().failure().map(Finding::ruleId))
+            .contains(tooMuch.get(lesson.id()));
       } else {
         runs.forEach(run -> add(alarms, lesson, run));
       }
@@ -133,13 +134,13 @@ class CorrectStoresTest {
               store.say(2, random.nextInt(2), new PrepareArgs(random.nextInt(5), 802));
             }
           };
-      store.storm(List.of(0, 1), (service, server) -> mute).play();
+      store.storm(List.of(0, 1), (_, _) -> mute).play();
     }
   }
 
   @Test
   void storeServesItsClientsBesideAScriptedServer() throws IOException {
-    LessonMethod lesson = LessonMethod.in(List.of(Played.class)).get(0);
+    LessonMethod lesson = LessonMethod.in(List.of(Played.class)).getFirst();
     SeedRun run = new LessonRunner(solution("batching"), pool).run(lesson, 1);
     assertThat(run.failure()).isEmpty();
     assertThat(run.trace().events())
@@ -156,7 +157,7 @@ class CorrectStoresTest {
 
   @Test
   void storeServesItsClientsWithABareMajority() throws IOException {
-    LessonMethod lesson = LessonMethod.in(List.of(Swarmed.class)).get(0);
+    LessonMethod lesson = LessonMethod.in(List.of(Swarmed.class)).getFirst();
     SeedRun run = new LessonRunner(solution("batching"), pool).run(lesson, 1);
     assertThat(run.failure()).isEmpty();
     assertThat(run.trace().events()).anyMatch(TraceEvent.Partition.class::isInstance);

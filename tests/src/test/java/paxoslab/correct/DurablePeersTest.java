@@ -93,7 +93,7 @@ class DurablePeersTest {
   void peerWithoutADiskFailsTheFirstTestWithAnExplanation() {
     Solution solution = Styles.solution("votesfirst");
     try (CarrierPool pool = new CarrierPool()) {
-      SeedRun run = new LessonRunner(solution, pool).run(RestartSuite.lessons().get(0), 1);
+      SeedRun run = new LessonRunner(solution, pool).run(RestartSuite.lessons().getFirst(), 1);
       Finding failure = run.failure().orElseThrow();
       assertThat(failure.ruleId()).isEqualTo("promise-honest");
       assertThat(failure.text())

@@ -35,7 +35,7 @@ class GeneratedClientsTest {
     List<Arguments> styles = new ArrayList<>();
     int count = TestLevel.NIGHTLY ? STYLES : 1;
     for (Assignment lab : BuiltInLabs.all()) {
-      if (lab.lessons().get(0).clients() > 0) {
+      if (lab.lessons().getFirst().clients() > 0) {
         for (int i = 0; i < count; i++) {
           styles.add(Arguments.of(lab.name(), styles.size() + 1));
         }

@@ -108,7 +108,7 @@ class GeneratedPeersTest {
     // Idle servers that poll rarely call done long after the last decision.
     assertThat(store.get("KvServer.java")).containsOnlyOnce("ofMillis(100)");
     store.computeIfPresent(
-        "KvServer.java", (file, text) -> text.replace("ofMillis(100)", "ofSeconds(1)"));
+        "KvServer.java", (_, text) -> text.replace("ofMillis(100)", "ofSeconds(1)"));
     assertPasses(lazy, store, tests("O01", "O02", "O03"), 1, 1);
     assertPasses(lazy, store(REFERENCE), tests("F03"), 1, 6);
   }

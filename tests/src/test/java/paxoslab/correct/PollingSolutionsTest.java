@@ -74,7 +74,7 @@ class PollingSolutionsTest {
     Map<String, String> files = style.applyTo(buggy.files(), buggy.packageName());
     files.compute(
         "PollingEnv.java",
-        (file, text) -> text.replace("ofMillis(10)", "ofMillis(" + tickMillis + ")"));
+        (_, text) -> text.replace("ofMillis(10)", "ofMillis(" + tickMillis + ")"));
     LessonRunner runner = new LessonRunner(SolutionCompiler.compile(buggy.with(name, files)), pool);
 
     SeedRun run = runner.run(lab.lesson(bug.lesson(), ROOT).orElseThrow(), 1);

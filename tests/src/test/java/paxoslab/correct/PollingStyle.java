@@ -36,7 +36,7 @@ enum PollingStyle {
   Map<String, String> applyTo(Map<String, String> files, String packageName) throws IOException {
     String wrapping = "$1 plain$2 Env env = new PollingEnv(plain, PollingEnv.Mode." + this + ");";
     Map<String, String> edited = new TreeMap<>(files);
-    edited.replaceAll((file, text) -> CONSTRUCTOR.matcher(text).replaceAll(wrapping));
+    edited.replaceAll((_, text) -> CONSTRUCTOR.matcher(text).replaceAll(wrapping));
     assertThat(edited).isNotEqualTo(files);
     edited.put(
         POLLING_ENV.getFileName().toString(),

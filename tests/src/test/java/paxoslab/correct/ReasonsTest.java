@@ -209,7 +209,7 @@ class ReasonsTest {
   /** An older done message from the peer to itself lowers its record of what it has forgotten. */
   @Test
   void namesWhatRemovedADecisionAndNotTheMessageThatShowsIt() {
-    Case forgets = cases().get(cases().size() - 1);
+    Case forgets = cases().getLast();
     String done = "last = Math.max(last, seq);\nenv.spawn(() -> askAll(new SeqArgs(me, seq)));";
     Map<String, String> code =
         new HashMap<>(
@@ -218,7 +218,7 @@ class ReasonsTest {
     String news = "doneBy[args.sender()] = ";
     code.computeIfPresent(
         "PaxosPeer.java",
-        (file, text) ->
+        (_, text) ->
             text.replace(news, "last = args.sender() == me ? args.seq() : last;\n" + news));
 
     assertLineIsNamed(forgets, code, "PaxosPeer.java");
@@ -233,7 +233,7 @@ class ReasonsTest {
             .filter(name -> code.get(name).contains(bug.line))
             .findFirst()
             .orElseThrow();
-    code.computeIfPresent(file, (name, text) -> text.replace(bug.line, bug.instead));
+    code.computeIfPresent(file, (_, text) -> text.replace(bug.line, bug.instead));
 
     assertLineIsNamed(bug, code, file);
   }
@@ -260,7 +260,7 @@ class ReasonsTest {
   @Tag("ci")
   @Test
   void runThatIsShrunkTwiceMentionsLostStateOnce() {
-    Case bug = cases().get(0);
+    Case bug = cases().getFirst();
     Map<String, String> code = Styles.sources(bug.style, bug.line, bug.instead);
     LessonRunner runner = new LessonRunner(SolutionCompiler.compile("mistaken", code), pool);
     LessonMethod lesson =

@@ -43,7 +43,7 @@ class SecondWaitTest {
         SolutionCompiler.compile("busy", Styles.sources("callbacks", LINE, LINE + TICKS));
     try (CarrierPool pool = new CarrierPool()) {
       SeedRun run =
-          new LessonRunner(busy, pool).run(LessonMethod.in(List.of(Unlucky.class)).get(0), 1);
+          new LessonRunner(busy, pool).run(LessonMethod.in(List.of(Unlucky.class)).getFirst(), 1);
 
       assertThat(run.failure()).isEmpty();
       assertThat(run.events()).isGreaterThan(200_000);

@@ -102,7 +102,7 @@ final class ThreadLimitProbes {
 
   public static void main(String[] args) {
     Path root = Path.of(args[0]);
-    LessonMethod test = GradedSuite.lessons().get(0);
+    LessonMethod test = GradedSuite.lessons().getFirst();
     try (CarrierPool pool = new CarrierPool()) {
       for (String name : List.of(args).subList(2, args.length)) {
         Probe probe = Probe.valueOf(name);
@@ -132,7 +132,7 @@ final class ThreadLimitProbes {
     String start = "public void start(int seq, Object value) {";
     files.computeIfPresent(
         "PaxosPeer.java",
-        (name, text) ->
+        (_, text) ->
             text.replace(start, start + " probe();")
                 .replaceFirst(
                     "}\\s*$",

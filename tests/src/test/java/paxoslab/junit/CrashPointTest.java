@@ -59,7 +59,7 @@ class CrashPointTest {
   private static List<String> disksAfterCrashes(String work) {
     Solution peer = SolutionCompiler.compile("p", Map.of("PaxosPeer.java", PEER.formatted(work)));
     try (CarrierPool pool = new CarrierPool()) {
-      LessonMethod test = LessonMethod.in(List.of(Rounds.class)).get(0);
+      LessonMethod test = LessonMethod.in(List.of(Rounds.class)).getFirst();
       Trace trace = new LessonRunner(peer, pool).run(test, 1).trace();
       assertThat(trace.failure()).isEmpty();
       return RunIndex.eventsOfType(trace.events(), TraceEvent.Log.class)

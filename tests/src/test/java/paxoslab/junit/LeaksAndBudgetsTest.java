@@ -72,7 +72,7 @@ class LeaksAndBudgetsTest {
 
   private void edit(String code, String replacement) {
     assertThat(sources.values()).anyMatch(text -> text.contains(code));
-    sources.replaceAll((file, text) -> text.replace(code, replacement));
+    sources.replaceAll((_, text) -> text.replace(code, replacement));
   }
 
   private Solution solution() {
@@ -116,7 +116,8 @@ class LeaksAndBudgetsTest {
     int seq = ((Start) events.get(0)).seq();
     assertThat(((MinIs) events.get(1)).number()).isGreaterThan(seq);
     assertThat(((PrepareArgs) ((Send) events.get(2)).msg()).seq()).isEqualTo(seq);
-    assertThat(code(failure(trace).steps().get(0).line())).contains("env.spawn(() -> agree(seq))");
+    assertThat(code(failure(trace).steps().getFirst().line()))
+        .contains("env.spawn(() -> agree(seq))");
     assertThat(failure(trace).withoutLines().toString()).doesNotContain(".java");
     // The replay shows only the steps, so the last one has the number of other tasks.
     assertThat(failure(trace).steps().get(2).text()).containsPattern("\\d+ other");
@@ -294,7 +295,7 @@ class LeaksAndBudgetsTest {
     Finding failure = failure(run(solution(), "O04"));
 
     Budget budget = failure.facts().budget();
-    Budget.Row free = budget.rows().get(budget.rows().size() - 1);
+    Budget.Row free = budget.rows().getLast();
     assertThat(budget.rows())
         .filteredOn(row -> row.line() != null && code(row.line()).contains("k < 9"))
         .extracting(Budget.Row::amount)

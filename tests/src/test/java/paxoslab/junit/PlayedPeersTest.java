@@ -39,8 +39,8 @@ class PlayedPeersTest {
     /** p1 breaks the rules itself: nobody has promised it anything. */
     @Lesson(id = "late")
     void lateAccept(@Peers(3) Cluster cluster) {
-      cluster.play(1, request -> new PrepareReply(true, 0, -1, null));
-      cluster.play(2, request -> null);
+      cluster.play(1, _ -> new PrepareReply(true, 0, -1, null));
+      cluster.play(2, _ -> null);
       cluster.peer(1).start(0, "old");
       cluster.say(2, 0, new PrepareArgs(0, 5));
       cluster.run(Duration.ofMillis(10));
@@ -62,7 +62,7 @@ class PlayedPeersTest {
 
   @Test
   void rulesApplyOnlyToTheStudentsPeer() {
-    LessonMethod lesson = LessonMethod.in(List.of(Scenarios.class)).get(0);
+    LessonMethod lesson = LessonMethod.in(List.of(Scenarios.class)).getFirst();
 
     assertThat(new LessonRunner(GoodPeer.solution(), pool).run(lesson, 1).failure()).isEmpty();
     assertThat(new LessonRunner(careless(), pool).run(lesson, 1).failure().orElseThrow().text())

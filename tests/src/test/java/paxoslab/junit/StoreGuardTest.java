@@ -198,7 +198,7 @@ class StoreGuardTest {
   }
 
   private SeedRun run(Class<?> lessons) {
-    return new LessonRunner(solution(), pool).run(LessonMethod.in(List.of(lessons)).get(0), 1);
+    return new LessonRunner(solution(), pool).run(LessonMethod.in(List.of(lessons)).getFirst(), 1);
   }
 
   private void change(String file, String from, String to) {
@@ -217,6 +217,6 @@ class StoreGuardTest {
   }
 
   private static LessonMethod lesson() {
-    return StoreSuite.lessons().get(0);
+    return StoreSuite.lessons().getFirst();
   }
 }

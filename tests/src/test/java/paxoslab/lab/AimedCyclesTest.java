@@ -65,7 +65,7 @@ class AimedCyclesTest {
         disk.sync();
         """;
     Map<String, String> files = new TreeMap<>(reference.files());
-    files.compute("Acceptor.java", (name, text) -> text.replace("disk.sync();", deletesOld));
+    files.compute("Acceptor.java", (_, text) -> text.replace("disk.sync();", deletesOld));
 
     assertFails(partD, "S07", reference.with("ring", files));
   }

@@ -20,7 +20,8 @@ class SafetyRulesTest {
     "multipaxos, promise-kept phase-1-first, promise-rises holes-filled"
   })
   void invariantsDoAndOtherRulesDoNot(String lab, String safetyRules, String otherRules) {
-    Set<String> rules = Assignment.of(lab, ProjectRoot.ofProcess()).lessons().get(0).safetyRules();
+    Set<String> rules =
+        Assignment.of(lab, ProjectRoot.ofProcess()).lessons().getFirst().safetyRules();
 
     assertThat(rules).contains(safetyRules.split(" ")).doesNotContain(otherRules.split(" "));
   }

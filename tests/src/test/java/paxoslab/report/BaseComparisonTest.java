@@ -30,7 +30,7 @@ class BaseComparisonTest {
     return new Report(
         Palette.PLAIN,
         commands,
-        test -> Optional.empty(),
+        _ -> Optional.empty(),
         Hints.FULL,
         CodeLines.NONE,
         comparison::note);
@@ -39,7 +39,7 @@ class BaseComparisonTest {
   @Test
   void allOfAProblemsTestsMustPassOnTheReference() {
     LessonResult[] results = {fails(0, WRONG_READ), fails(1, WRONG_READ)};
-    BaseComparison allPass = new BaseComparison(test -> true);
+    BaseComparison allPass = new BaseComparison(_ -> true);
     BaseComparison firstPasses = new BaseComparison(results[0].lesson()::equals);
 
     assertThat(report(allPass, results).text(grading(results))).contains(NOTE);
@@ -50,14 +50,14 @@ class BaseComparisonTest {
   void provedCauseLeavesNoDoubtAboutTheBase() {
     LessonResult proved = fails(0, WRONG_READ.proved());
 
-    assertThat(report(new BaseComparison(test -> true), proved).text(grading(proved)))
+    assertThat(report(new BaseComparison(_ -> true), proved).text(grading(proved)))
         .doesNotContain(NOTE);
   }
 
   @Test
   void nothingIsSaidBeforeTheProblemsOtherTestsAreKnown() {
     LessonResult first = fails(0, WRONG_READ);
-    Report report = report(new BaseComparison(test -> true), first);
+    Report report = report(new BaseComparison(_ -> true), first);
 
     assertThat(report.early(first, /* isFirst= */ true)).doesNotContain(NOTE);
     assertThat(report.steps(first).toString()).doesNotContain(NOTE);

@@ -21,7 +21,7 @@ class GraderTest {
             .results();
     assertThat(results).noneMatch(LessonResult::passed);
     assertThat(results.stream().flatMap(r -> r.runs().stream()).filter(GraderTest::hasEvents))
-        .containsExactly(results.get(0).firstFailure().orElseThrow());
+        .containsExactly(results.getFirst().firstFailure().orElseThrow());
   }
 
   private static boolean hasEvents(SeedRun run) {

@@ -87,7 +87,7 @@ class LeadingFactTest {
     assertThat(problem.finding().cause()).isEqualTo(Cause.APPLIED_AGAIN);
     assertThat(rows(problem, "instance .*"))
         .anyMatch(row -> row.endsWith("again"))
-        .anyMatch(row -> row.contains(problem.finding().facts().expected().get(0)));
+        .anyMatch(row -> row.contains(problem.finding().facts().expected().getFirst()));
   }
 
   @Test
@@ -271,15 +271,15 @@ class LeadingFactTest {
 
   private void edit(String correct, String faulty) {
     assertThat(sources.values()).filteredOn(text -> text.contains(correct)).hasSize(1);
-    sources.replaceAll((file, text) -> text.replace(correct, faulty));
+    sources.replaceAll((_, text) -> text.replace(correct, faulty));
   }
 
   private Mistake problem(String part, String testId) {
-    return grader().score(tests(part, testId), GradingListener.SILENT).mistakes().get(0);
+    return grader().score(tests(part, testId), GradingListener.SILENT).mistakes().getFirst();
   }
 
   private Mistake shortenedProblem(String part, String... testIds) {
-    return grader().grade(tests(part, testIds), GradingListener.SILENT).mistakes().get(0);
+    return grader().grade(tests(part, testIds), GradingListener.SILENT).mistakes().getFirst();
   }
 
   private Grader grader() {
@@ -300,7 +300,7 @@ class LeadingFactTest {
     StoreOperationIndex store =
         StoreOperationIndex.of(problem.told().header(), problem.told().events());
     List<ClientOperation> operations = store.operations();
-    return store.progressOf(operations.get(operations.size() - 1));
+    return store.progressOf(operations.getLast());
   }
 
   /** The report's lines that match a pattern after their indentation. */

@@ -71,7 +71,7 @@ class MendingTest {
     List<FaultFile> mistakes = FaultFile.all(STUDENTS.resolve(student));
     List<Map<String, String>> versions = new ArrayList<>();
     versions.add(peer(student));
-    mistakes.forEach(mistake -> versions.add(mistake.apply(versions.get(versions.size() - 1))));
+    mistakes.forEach(mistake -> versions.add(mistake.apply(versions.getLast())));
 
     List<Grading> gradings =
         versions.stream().parallel().map(version -> grade(student, version, lessons)).toList();
@@ -81,7 +81,7 @@ class MendingTest {
         .as(() -> changes(gradings))
         .doesNotHaveDuplicates()
         .isSorted()
-        .endsWith(gradings.get(0).points());
+        .endsWith(gradings.getFirst().points());
     for (int i = 0; i < mistakes.size(); i++) {
       assertThat(gradings.get(i).mistakes())
           .as("the report on " + mistakes.get(i).title())

@@ -132,8 +132,8 @@ final class ReportAccuracy {
                 isLong ? new FailureShortener().shorten(runner, result) : result;
             return reported.told().flatMap(Trace::failure);
           }
-          List<Finding> noticed = result.runs().get(0).advice();
-          advice = advice == null && !noticed.isEmpty() ? noticed.get(0) : advice;
+          List<Finding> noticed = result.runs().getFirst().advice();
+          advice = advice == null && !noticed.isEmpty() ? noticed.getFirst() : advice;
         }
       }
     }

@@ -24,8 +24,8 @@ class StudentBugsTest {
   private record Graded(Grading grading, CodeLines code) {
     String explanation(Hints hints) {
       RunAgain commands = new RunAgain(ROOT, ROOT, "skeleton");
-      return new Report(Palette.PLAIN, commands, test -> Optional.empty(), hints, code)
-          .failure(grading.mistakes().get(0).first());
+      return new Report(Palette.PLAIN, commands, _ -> Optional.empty(), hints, code)
+          .failure(grading.mistakes().getFirst().first());
     }
   }
 

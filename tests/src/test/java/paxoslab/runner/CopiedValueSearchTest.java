@@ -35,7 +35,7 @@ import paxoslab.wire.Location;
 @Tag("slow")
 class CopiedValueSearchTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
-  private static final LessonMethod A01 = Part.A.lessons().get(0);
+  private static final LessonMethod A01 = Part.A.lessons().getFirst();
 
   /** The proposer announces a decision only if this holds, at {@link #LINE}. */
   private static final String CONDITION = "i.va == v";
@@ -99,7 +99,7 @@ class CopiedValueSearchTest {
     Sources correct = BuiltInLabs.reference(backup);
     Map<String, String> files = new TreeMap<>(correct.files());
     files.computeIfPresent(
-        "BankServer.java", (name, text) -> text.replaceAll("\\.equals\\((\\w+)\\)", " == $1"));
+        "BankServer.java", (_, text) -> text.replaceAll("\\.equals\\((\\w+)\\)", " == $1"));
     Sources buggy =
         new Sources(
             "buggy",

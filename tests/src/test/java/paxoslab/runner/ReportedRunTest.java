@@ -195,7 +195,7 @@ class ReportedRunTest {
   }
 
   private static LessonMethod scenario(String id) {
-    return LessonMethod.named(id, LessonMethod.in(List.of(Scenarios.class))).get(0);
+    return LessonMethod.named(id, LessonMethod.in(List.of(Scenarios.class))).getFirst();
   }
 
   /** Runs a test on the reference solution with one of its classes replaced. */
@@ -214,7 +214,7 @@ class ReportedRunTest {
   private static Trace run(LessonMethod test, Solution solution) {
     try (CarrierPool pool = new CarrierPool()) {
       LessonResult result = new LessonRunner(solution, pool).run(test, new RunOptions(0, 1L, true));
-      return result.runs().get(0).trace();
+      return result.runs().getFirst().trace();
     }
   }
 

@@ -73,7 +73,7 @@ class AssignmentTest {
     List<LessonMethod> tests = part.lessons();
     assertThat(tests).isNotEmpty().allMatch(test -> Part.of(test) == part);
 
-    LessonMethod last = tests.get(tests.size() - 1);
+    LessonMethod last = tests.getLast();
     String typed = last.id().toLowerCase(Locale.ROOT);
     assertThat(Part.A.lesson(typed, ROOT)).contains(last);
   }

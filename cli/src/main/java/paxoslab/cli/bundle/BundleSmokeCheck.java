@@ -55,8 +55,8 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
       // Prefer a test that the instructor wrote, because it is the likeliest to lack a file.
       Assignment testedLab =
           course.gradedOwnTests().isEmpty()
-              ? course.labs().get(0)
-              : Assignment.of(CourseFile.labOf(course.gradedOwnTests().get(0)), folder);
+              ? course.labs().getFirst()
+              : Assignment.of(CourseFile.labOf(course.gradedOwnTests().getFirst()), folder);
       String testId =
           Stream.concat(course.gradedOwnTests().stream(), course.includedTests(testedLab).stream())
               .findFirst()
@@ -95,7 +95,7 @@ record BundleSmokeCheck(Path folder, Bundle bundle) {
           SolutionCompiler.STUDENT_PACKAGE
               + (layer.kit().isPaxos() ? "" : "." + layer.kit().apiLab());
       Map<String, String> files = new TreeMap<>(layer.files());
-      files.replaceAll((name, text) -> text.replace(referencePackage, studentPackage));
+      files.replaceAll((_, text) -> text.replace(referencePackage, studentPackage));
       FaultsCommand.write(destination.resolve(studentPackage.replace('.', '/')), files);
     }
     return destination;

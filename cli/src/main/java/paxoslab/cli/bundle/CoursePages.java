@@ -70,7 +70,7 @@ record CoursePages(String title, BundledCourse course) {
    */
   String readme(String paxosReadme) {
     String[] parts = SECTION_START.split(paxosReadme, 2);
-    CourseExamples examples = CourseExamples.of(labs().get(0));
+    CourseExamples examples = CourseExamples.of(labs().getFirst());
     return README_TEMPLATE
             .replace("{labs}", labList("[handout.md](handout.md)"))
             .replace("{title}", title)
@@ -120,7 +120,7 @@ record CoursePages(String title, BundledCourse course) {
             .splitAsStream(paxosHandout)
             .collect(
                 Collectors.toMap(
-                    CoursePages::sectionNumber, section -> section, (first, duplicate) -> first));
+                    CoursePages::sectionNumber, section -> section, (first, _) -> first));
     // Skip the template's title and the blank line after it.
     String body = template.substring(template.indexOf('\n') + 2);
     StringBuilder sections = new StringBuilder();
@@ -129,7 +129,7 @@ record CoursePages(String title, BundledCourse course) {
       sections.append(
           isPlaceholder ? paxosSections.getOrDefault(sectionNumber(section), section) : section);
     }
-    return overview() + CourseExamples.of(labs().get(0)).rewrite(sections.toString());
+    return overview() + CourseExamples.of(labs().getFirst()).rewrite(sections.toString());
   }
 
   private static String heading(String section) {

@@ -60,7 +60,7 @@ public final class ExampleLesson {
             .map(test -> test.method().getParameters()[0].getAnnotation(Servers.class))
             .flatMap(Stream::ofNullable)
             .map(Servers::value)
-            .reduce((first, last) -> last);
+            .reduce((_, last) -> last);
     if (operation.isEmpty() || servers.isEmpty()) {
       return Optional.empty();
     }

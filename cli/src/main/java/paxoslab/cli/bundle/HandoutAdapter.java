@@ -68,7 +68,7 @@ record HandoutAdapter(CourseFile course) {
    */
   private static Part partListedIn(String rows) {
     return Stream.of(Part.values())
-        .filter(part -> rows.contains(part.lessons().get(0).id()))
+        .filter(part -> rows.contains(part.lessons().getFirst().id()))
         .findFirst()
         .orElse(Part.A);
   }

@@ -42,7 +42,7 @@ record LabPointsTable(LabPoints points) {
       List<String> cells = cells(line);
       if (cells.size() != columns.size()) {
         return oldRows;
-      } else if (cells.get(0).equals(TOTAL)) {
+      } else if (cells.getFirst().equals(TOTAL)) {
         continue;
       }
       List<LessonMethod> listed =

@@ -181,8 +181,8 @@ public final class StudentsCourse {
 
   /** Makes the example test and the launch configurations use the course's first lab. */
   private void replacePaxosExamples() throws IOException {
-    Assignment firstLab = course.labs().get(0);
-    ExampleLesson.generate(otherLabs.get(0), CourseExamples.testsOf(firstLab))
+    Assignment firstLab = course.labs().getFirst();
+    ExampleLesson.generate(otherLabs.getFirst(), CourseExamples.testsOf(firstLab))
         .ifPresent(source -> putText(ExampleLesson.FILE, source));
     CourseExamples examples = CourseExamples.of(firstLab);
     for (String path : LAUNCH_CONFIGURATIONS) {
@@ -236,7 +236,7 @@ public final class StudentsCourse {
 
   /** Such a course keeps the standard README, and its handout has no list of labs. */
   private boolean isPlainPaxosCourse() {
-    return otherLabs.isEmpty() && course.labs().get(0) == Part.A;
+    return otherLabs.isEmpty() && course.labs().getFirst() == Part.A;
   }
 
   private List<String> datesOfLaterParts() {

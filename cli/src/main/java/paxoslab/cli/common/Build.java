@@ -131,7 +131,7 @@ public final class Build {
   private int check() {
     try {
       return isUpToDate(checksum()) ? 0 : 1;
-    } catch (BuildException | IOException | UncheckedIOException e) {
+    } catch (BuildException | IOException | UncheckedIOException _) {
       // The build that follows hits the same error, and reports it.
       return 1;
     }
@@ -155,7 +155,7 @@ public final class Build {
     } catch (IOException | UncheckedIOException e) {
       String reason = String.valueOf(e.getMessage());
       err.println("lab: the build failed: " + reason + diskFullAdvice(reason));
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
     return 2;

@@ -89,7 +89,7 @@ public final class ClassArchive {
           .redirectOutput(Redirect.DISCARD)
           .redirectError(Redirect.DISCARD)
           .start();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The machine allows no more processes. The report is complete; only later starts are slower.
     }
   }

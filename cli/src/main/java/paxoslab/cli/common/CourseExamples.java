@@ -19,9 +19,12 @@ public record CourseExamples(String lab, String testId, char firstTopic, String 
 
   public static CourseExamples of(Assignment firstLab) {
     List<LessonMethod> tests = testsOf(firstLab);
-    LessonMethod last = tests.get(tests.size() - 1);
+    LessonMethod last = tests.getLast();
     return new CourseExamples(
-        firstLab.name(), last.id(), tests.get(0).id().charAt(0), last.cast().names().get(0));
+        firstLab.name(),
+        last.id(),
+        tests.getFirst().id().charAt(0),
+        last.cast().names().getFirst());
   }
 
   /** The tests from which examples may be taken: those that students get, unless there are none. */

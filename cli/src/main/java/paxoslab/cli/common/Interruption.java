@@ -35,7 +35,7 @@ public final class Interruption implements AutoCloseable {
       if (!closed.await(maxWaitSeconds, TimeUnit.SECONDS)) {
         Runtime.getRuntime().halt(ExitStatus.INTERRUPTED);
       }
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
   }
@@ -45,7 +45,7 @@ public final class Interruption implements AutoCloseable {
     closed.countDown();
     try {
       Runtime.getRuntime().removeShutdownHook(hook);
-    } catch (IllegalStateException e) {
+    } catch (IllegalStateException _) {
       // The JVM is shutting down, so the hook is already running. The latch has just released it.
     }
   }

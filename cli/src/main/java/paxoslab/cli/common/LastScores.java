@@ -35,7 +35,7 @@ public record LastScores(Path file) {
     // A grading of several labs has only the first one's digest.
     String sha256 =
         Objects.requireNonNull(
-            grading.results().get(0).runs().get(0).trace().header().solutionSha256());
+            grading.results().getFirst().runs().getFirst().trace().header().solutionSha256());
     Map<String, Score> scores = read();
     scores.put(
         lab,
@@ -57,7 +57,7 @@ public record LastScores(Path file) {
       Map<String, Score> scores =
           GSON.fromJson(Files.readString(file), new TypeToken<TreeMap<String, Score>>() {});
       return scores == null ? new TreeMap<>() : scores;
-    } catch (NoSuchFileException | JsonParseException e) {
+    } catch (NoSuchFileException | JsonParseException _) {
       return new TreeMap<>(); // Every lab then counts as untested.
     }
   }

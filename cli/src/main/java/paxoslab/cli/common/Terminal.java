@@ -73,7 +73,7 @@ public record Terminal(Shell shell, String launcher, Charset charset) {
     Charset declared;
     try {
       declared = name.equals("cp65001") ? StandardCharsets.UTF_8 : Charset.forName(name);
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       return StandardCharsets.US_ASCII; // Java lacks some code pages, but all of them have ASCII.
     }
     // Java reports ASCII if no locale is set, although such terminals show UTF-8.

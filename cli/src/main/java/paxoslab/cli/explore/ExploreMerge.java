@@ -52,7 +52,7 @@ record ExploreMerge(ExploreResult result, ShardData anyShard) {
     LongStream states() {
       try {
         return LongStream.of(shard.decodeHashes());
-      } catch (IllegalArgumentException e) {
+      } catch (IllegalArgumentException _) {
         throw new UserError(file + ": the file is damaged; run that shard again");
       }
     }
@@ -60,13 +60,13 @@ record ExploreMerge(ExploreResult result, ShardData anyShard) {
 
   static ExploreMerge read(List<Path> files) throws IOException {
     SortedMap<Integer, ShardFile> shardFiles = new TreeMap<>();
-    ShardFile first = ShardFile.read(files.get(0));
+    ShardFile first = ShardFile.read(files.getFirst());
     for (Path file : files) {
       ShardFile shardFile = ShardFile.read(file);
       if (!shardFile.belongsToSameSearch(first)) {
         throw new UserError(
             "%s and %s belong to different searches: scope, first seed, shards, solution or lab differ"
-                .formatted(files.get(0), file));
+                .formatted(files.getFirst(), file));
       }
       ShardFile duplicate = shardFiles.put(shardFile.shard.index(), shardFile);
       if (duplicate != null) {
@@ -100,7 +100,7 @@ record ExploreMerge(ExploreResult result, ShardData anyShard) {
             .mapToObj(index -> index + "/" + shardCount)
             .toList();
     long runs = results.stream().mapToLong(ExploreResult::runs).sum();
-    return ExploreResult.ofShards(results.get(0).scope(), runs, coverage, findings, missing);
+    return ExploreResult.ofShards(results.getFirst().scope(), runs, coverage, findings, missing);
   }
 
   private static Map<String, Integer> sum(

@@ -163,7 +163,7 @@ record ExploreResult(
       CoverageCounts coverage,
       List<ViolatingRun> findings,
       List<String> missing) {
-    ViolatingRun first = findings.isEmpty() ? null : findings.get(0);
+    ViolatingRun first = findings.isEmpty() ? null : findings.getFirst();
     return flatten(
         scope, runs, /* gaps= */ null, coverage, first, findings, missing, /* shard= */ null);
   }
@@ -223,9 +223,9 @@ record ExploreResult(
         throw notAShard(file);
       }
       return result;
-    } catch (NoSuchFileException e) {
+    } catch (NoSuchFileException _) {
       throw new UserError(file + ": no such file");
-    } catch (JsonParseException e) {
+    } catch (JsonParseException _) {
       throw notAShard(file);
     }
   }

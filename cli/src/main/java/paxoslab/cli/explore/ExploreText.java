@@ -170,7 +170,7 @@ record ExploreText(
   private static String describeGoal(String goal) {
     try {
       return RequiredCoverage.valueOf(goal).description();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       throw new UserError(
           goal + " is unknown to this version; merge with the version that searched");
     }

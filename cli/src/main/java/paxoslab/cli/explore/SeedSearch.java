@@ -79,7 +79,7 @@ final class SeedSearch {
     @Override
     public Stream<Run> from(LessonMethod test, long seed) {
       return LongStream.range(seed - first, maxRuns)
-          .takeWhile(unused -> hasTime.getAsBoolean())
+          .takeWhile(_ -> hasTime.getAsBoolean())
           .mapToObj(index -> new Run(test, first + index, false));
     }
 

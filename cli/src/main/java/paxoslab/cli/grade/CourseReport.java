@@ -50,7 +50,7 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
     lines.add(line("", total.headings().stream().map(CourseTotal.Heading::name).toList()));
     lines.add(line("", total.headings().stream().map(CourseTotal.Heading::outOf).toList()));
     rows.forEach(row -> lines.add(line(name(row.student()), total.cells(row))));
-    int[] widths = new int[lines.get(0).size()];
+    int[] widths = new int[lines.getFirst().size()];
     for (List<String> line : lines) {
       for (int i = 0; i < widths.length; i++) {
         widths[i] = Math.max(widths[i], line.get(i).length());
@@ -58,7 +58,7 @@ record CourseReport(Surroundings surroundings, CourseTotal total) {
     }
     for (List<String> line : lines) {
       StringBuilder text =
-          new StringBuilder(("%-" + Math.max(1, widths[0]) + "s").formatted(line.get(0)));
+          new StringBuilder(("%-" + Math.max(1, widths[0]) + "s").formatted(line.getFirst()));
       for (int i = 1; i < widths.length; i++) {
         text.append(("  %" + widths[i] + "s").formatted(line.get(i)));
       }

@@ -70,7 +70,7 @@ public final class GradeOneCommand extends LabCommand {
   @Override
   public Integer call() throws IOException {
     String seed = worker ? secretFromInput() : null;
-    Submission submission = Submissions.fromPaths(List.of(file(path))).get(0);
+    Submission submission = Submissions.fromPaths(List.of(file(path))).getFirst();
     GradingSettings settings = gradingSettings(seed);
     Path resultFile = file(out).toAbsolutePath();
     Path folder = Objects.requireNonNullElse(resultFile.getParent(), resultFile);
@@ -149,7 +149,7 @@ public final class GradeOneCommand extends LabCommand {
   private static void haltWhenClosed(Reader in) {
     try {
       in.transferTo(Writer.nullWriter());
-    } catch (IOException e) {
+    } catch (IOException _) {
       // Unreadable input counts as closed.
     }
     Runtime.getRuntime().halt(ExitStatus.CANNOT_RUN);

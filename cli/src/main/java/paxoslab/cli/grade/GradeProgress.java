@@ -87,7 +87,7 @@ final class GradeProgress implements RoundListener {
   @Override
   public void progresses(Submission submission, int done, int total) {
     running.computeIfPresent(
-        submission.name(), (name, old) -> new RunningSubmission(old.startNanos(), done, total));
+        submission.name(), (_, old) -> new RunningSubmission(old.startNanos(), done, total));
     updateStatusLine();
   }
 

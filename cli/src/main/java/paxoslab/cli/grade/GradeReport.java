@@ -94,7 +94,7 @@ record GradeReport(Surroundings surroundings, LabGrades lab, boolean inCourse, b
         note("the files below also include " + Phrases.count(others, "earlier result"));
       }
     }
-    if (newGrades.size() == 1 && newGrades.get(0).result().status() == Status.NEEDS_A_LOOK) {
+    if (newGrades.size() == 1 && newGrades.getFirst().result().status() == Status.NEEDS_A_LOOK) {
       note("Does it hold several submissions? Name it with --in to grade each.");
     }
   }

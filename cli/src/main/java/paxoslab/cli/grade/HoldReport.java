@@ -84,13 +84,13 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
   /** Lists holds that have the same reason, with a line for each detail. */
   private static String section(String title, List<Held> open, String remedy) {
     List<String> lines =
-        new ArrayList<>(List.of("", title + ": " + problem(open.get(0).hold.reason())));
+        new ArrayList<>(List.of("", title + ": " + problem(open.getFirst().hold.reason())));
     for (List<Held> alike : groupBy(open, held -> held.hold.detail()).values()) {
       String names =
           groupBy(alike, held -> held.student.submission()).values().stream()
               .map(HoldReport::name)
               .collect(Collectors.joining("; "));
-      String detail = alike.get(0).hold.detail();
+      String detail = alike.getFirst().hold.detail();
       lines.add(PrintableNames.sanitize("    " + names + (detail.isEmpty() ? "" : ": " + detail)));
     }
     lines.add("  " + remedy);
@@ -101,7 +101,7 @@ record HoldReport(Surroundings surroundings, Course course, CoursePeople people)
   /** Names a submission with its authors, or the students who have none. */
   private static String name(List<Held> team) {
     List<Student> students = team.stream().map(Held::student).toList();
-    String submission = students.get(0).submission();
+    String submission = students.getFirst().submission();
     if (submission.isEmpty()) {
       return students.stream().map(Student::nameWithIdentifier).collect(Collectors.joining("; "));
     }

@@ -27,7 +27,7 @@ record UploadReport(Surroundings surroundings, List<LabGrades> labs) {
       for (Path file : lab.files()) {
         Optional<String> menu = UploadAdvice.menuFor(file);
         if (menu.isPresent()) {
-          List<String> lines = linesByMenu.computeIfAbsent(menu.get(), key -> new ArrayList<>());
+          List<String> lines = linesByMenu.computeIfAbsent(menu.get(), _ -> new ArrayList<>());
           lines.add("  %-9s  %s".formatted(lab.lab().name(), surroundings.named(file)));
           for (Worksheet sheet : lab.worksheets().sheets()) {
             UploadAdvice.thingsToCheck(sheet, file)

@@ -21,7 +21,7 @@ record VersionReport(Surroundings surroundings, LabGrades grades, Set<Submission
     printIfAny(newlyCounting(), "Another version now counts for %s");
     List<String> tooLate =
         grades.outcome().decisions(VersionVerdict.TOO_LATE).stream()
-            .filter(version -> grades.lab().isChosen())
+            .filter(_ -> grades.lab().isChosen())
             .map(version -> "%s (%s)".formatted(version.files().name(), version.student().name()))
             .distinct()
             .toList();

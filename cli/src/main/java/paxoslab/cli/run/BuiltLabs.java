@@ -82,7 +82,7 @@ final class BuiltLabs {
     }
     LabTests peerPart = new LabTests(peerTests, selected.base(), selected.offersReference());
     // Its note would only repeat the store's error.
-    TestedLab peer = new TestedLab(request, peerPart, sources, root, note -> {});
+    TestedLab peer = new TestedLab(request, peerPart, sources, root, _ -> {});
     if (!peer.usesForbiddenCode()) {
       labs.add(peer);
     }
@@ -119,7 +119,7 @@ final class BuiltLabs {
       String others = unbuilt.size() == 1 ? "" : " and %d more".formatted(unbuilt.size() - 1);
       notices.accept(
           "the total leaves out %s%s, which can't run because of this error:"
-              .formatted(unbuilt.get(0).id(), others));
+              .formatted(unbuilt.getFirst().id(), others));
       throw firstError;
     }
   }

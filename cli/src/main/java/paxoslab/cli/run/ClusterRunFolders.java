@@ -32,7 +32,7 @@ record ClusterRunFolders(Path output) {
         RunFolder.deleteIfUntouched(old);
       }
     }
-    int lastNumber = runs.isEmpty() ? 0 : number(runs.get(runs.size() - 1));
+    int lastNumber = runs.isEmpty() ? 0 : number(runs.getLast());
     return parent().resolve(String.valueOf(lastNumber + 1));
   }
 
@@ -42,7 +42,7 @@ record ClusterRunFolders(Path output) {
     if (runs.isEmpty()) {
       throw new UserError("no run yet; ./lab run starts one");
     }
-    Path latest = runs.get(runs.size() - 1);
+    Path latest = runs.getLast();
     if (ControlSocket.isOpen(latest)) {
       throw new UserError("the last run is still active; end it with Ctrl-C first");
     }

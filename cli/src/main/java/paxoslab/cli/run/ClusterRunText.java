@@ -62,7 +62,7 @@ final class ClusterRunText {
         .formatted(
             "localhost:" + launcher.httpPort(0),
             "localhost:" + launcher.httpPort(names.size() - 1),
-            names.get(names.size() - 1));
+            names.getLast());
   }
 
   /** The verdict on a run, and the command that shows its most instructive event. */

@@ -63,7 +63,7 @@ public record DebuggedReplay(
     Runtime.getRuntime().addShutdownHook(new Thread(replay::destroy));
     try {
       return replay.waitFor();
-    } catch (InterruptedException e) {
+    } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return ExitStatus.INTERRUPTED;
     }
@@ -73,7 +73,7 @@ public record DebuggedReplay(
     InetAddress loopback = InetAddress.getLoopbackAddress();
     try (ServerSocket preferred = new ServerSocket(DEFAULT_PORT, 1, loopback)) {
       return preferred.getLocalPort();
-    } catch (IOException taken) {
+    } catch (IOException _) {
       try (ServerSocket free = new ServerSocket(0, 1, loopback)) {
         return free.getLocalPort();
       }

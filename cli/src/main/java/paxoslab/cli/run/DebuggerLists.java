@@ -104,10 +104,10 @@ record DebuggerLists(StepText stepText) {
   }
 
   private String waitEntry(List<Wait> group) {
-    Wait first = group.get(0);
+    Wait first = group.getFirst();
     String others = group.size() == 1 ? "" : " (and %d more like it)".formatted(group.size() - 1);
     String since = first.since() < 0 ? "the start" : "event " + first.since();
-    Place waitingLine = first.stack().get(0);
+    Place waitingLine = first.stack().getFirst();
     String callers =
         first.stack().stream()
             .skip(1)

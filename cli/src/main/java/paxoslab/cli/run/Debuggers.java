@@ -141,7 +141,7 @@ public final class Debuggers {
     try {
       assignment.sources(name, includeBase, root);
       return name;
-    } catch (SolutionException missing) {
+    } catch (SolutionException _) {
       // Reading the sources again reports this error, if no other code can stand in.
       boolean isReference = name.equals(REFERENCE) || name.equals(SolutionFinder.DURABLE);
       return !isReference && hasOwnCode(header, assignment, root) ? SKELETON : name;
@@ -168,7 +168,7 @@ public final class Debuggers {
     try {
       return digest != null
           && SolutionFinder.wereIn(assignment.sources(SKELETON, includeBase, root), digest, root);
-    } catch (SolutionException noSkeleton) {
+    } catch (SolutionException _) {
       return false;
     }
   }

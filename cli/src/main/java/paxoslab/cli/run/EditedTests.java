@@ -41,7 +41,7 @@ public record EditedTests(List<String> paths) {
         affected.stream()
             .filter(test -> paths.contains(TestSources.pathOf(test.method().getDeclaringClass())))
             .findFirst()
-            .orElse(affected.get(0));
+            .orElse(affected.getFirst());
     String method = affected.size() == 1 ? "#" + example.method().getName() : "";
     return """
     This run used the originals, as the grader does, and not your edits of:

@@ -59,7 +59,7 @@ record FieldTreeText(Detail detail) {
   }
 
   private void appendChildren(StringBuilder out, List<Variable> children, int parentDepth) {
-    boolean isCollection = children.get(0).name().startsWith("[");
+    boolean isCollection = children.getFirst().name().startsWith("[");
     int limit = children.size();
     if (isCollection && detail == Detail.ABBREVIATED) {
       limit = parentDepth < 2 ? MAX_ELEMENTS : MAX_ELEMENTS / 2;

@@ -52,7 +52,7 @@ public record NextTopic(String selection, @Nullable String lab) {
     if (ran.isEmpty()) {
       return Optional.empty();
     }
-    LessonMethod current = failed.isEmpty() ? ran.get(ran.size() - 1) : failed.get(0);
+    LessonMethod current = failed.isEmpty() ? ran.getLast() : failed.getFirst();
     Assignment assignment = Assignment.of(current);
     List<LessonMethod> labTests = course.includedTests(assignment);
     Set<String> ranIds = ran.stream().map(LessonMethod::id).collect(Collectors.toSet());
@@ -79,7 +79,7 @@ public record NextTopic(String selection, @Nullable String lab) {
     if (failed.stream().map(LessonMethod::topic).distinct().count() < 2) {
       return Set.of();
     }
-    LessonMethod earliest = failed.get(0);
+    LessonMethod earliest = failed.getFirst();
     Set<String> topics = new HashSet<>(List.of(earliest.topic()));
     // The first topic's remaining failures may wait for the second, which then belongs with it.
     failed.stream()

@@ -177,7 +177,7 @@ public final class RunCommand extends LabCommand {
       try (ControlSocket control = ControlSocket.open(folder, launcher)) {
         out().println(ClusterRunText.welcome(launcher, servers));
         interrupted.await();
-      } catch (InterruptedException e) {
+      } catch (InterruptedException _) {
         Thread.currentThread().interrupt();
       }
       return stopAndCheck(launcher, RunFolder.trace(folder));

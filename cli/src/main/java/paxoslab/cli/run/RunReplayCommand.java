@@ -70,7 +70,7 @@ final class RunReplayCommand extends LabCommand {
     TurnReplay.Outcome outcome;
     try {
       outcome = TurnReplay.replayAll(folder, node);
-    } catch (BrokenFrameException e) {
+    } catch (BrokenFrameException _) {
       throw new UserError(
           "the steps in %s can't be read; %s still shows the trace, and a new run can be replayed"
               .formatted(folder, rerunCommands("skeleton").watch(file, TraceEvent.NONE)));

@@ -90,7 +90,7 @@ record StepText(
    */
   String lines(NodeStep step, @Nullable Place focus) {
     List<ExecutedLine> lines = relevantLines(step, focus);
-    List<Row> rows = hideRepeats(lines, /* isCompared= */ value -> true);
+    List<Row> rows = hideRepeats(lines, /* isCompared= */ _ -> true);
     if (isAbbreviated() && endIndex(rows, focus) > MAX_ROWS) {
       // A long loop has new values in every iteration, so compare only results and exceptions.
       rows = hideRepeats(lines, LineValue::isOutcome);

@@ -111,6 +111,6 @@ record TestRequest(
    * passes.
    */
   static boolean isOneOwnTest(List<LessonMethod> tests) {
-    return tests.size() == 1 && tests.get(0).isOwn();
+    return tests.size() == 1 && tests.getFirst().isOwn();
   }
 }

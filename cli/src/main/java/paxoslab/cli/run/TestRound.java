@@ -101,7 +101,7 @@ final class TestRound {
     files = new RoundFiles(surroundings, request);
     files.clearPreviousRound(); // First, so that a compile error leaves no stale report.
     labs = new BuiltLabs(request, surroundings.root(), notices, this::printLeftOutFiles);
-    solution = labs.labOf(labs.tests().get(0)).solution;
+    solution = labs.labOf(labs.tests().getFirst()).solution;
     report =
         new Report(
             surroundings.palette(),
@@ -190,7 +190,7 @@ final class TestRound {
    * that.
    */
   void runExtraSearch() throws IOException {
-    LessonMethod test = request.tests().get(0);
+    LessonMethod test = request.tests().getFirst();
     if (ExtraSearch.isAvailableFor(test) && !options.debugged()) {
       ExtraSearch search =
           new ExtraSearch(
@@ -249,11 +249,11 @@ final class TestRound {
       return ""; // Each line was shown when it was printed.
     }
     // Only a single test's output needs a rerun, so the first lab is the right one.
-    TestedLab lab = labs.labOf(testsToRun.get(0));
+    TestedLab lab = labs.labOf(testsToRun.getFirst());
     try (CarrierPool pool = new CarrierPool();
         HostFactory hosts = lab.placement.hosts(lab.solution)) {
       return peerOutput.text(
-          test -> new LessonRunner(lab.solution, pool, hosts), report.again()::only);
+          _ -> new LessonRunner(lab.solution, pool, hosts), report.again()::only);
     }
   }
 
@@ -272,7 +272,7 @@ final class TestRound {
   private RunAgain rerunCommandsWithBase() {
     List<@Nullable String> bases =
         request.labs().stream().map(TestRequest.LabTests::base).distinct().toList();
-    String sharedBase = bases.size() == 1 ? bases.get(0) : null;
+    String sharedBase = bases.size() == 1 ? bases.getFirst() : null;
     RunAgain commands =
         sharedBase == null ? rerunCommands() : rerunCommands().onPeersOf(sharedBase);
     return commands.under(request.sandbox());
@@ -351,7 +351,8 @@ final class TestRound {
     /** Maven needs every result without delay, and {@code --watch} needs the first. */
     @Override
     public boolean isUrgent(LessonMethod test) {
-      return request.output() == Output.MAVEN || (request.isWatched() && test == testsToRun.get(0));
+      return request.output() == Output.MAVEN
+          || (request.isWatched() && test == testsToRun.getFirst());
     }
 
     @Override

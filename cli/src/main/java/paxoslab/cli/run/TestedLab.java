@@ -83,7 +83,7 @@ final class TestedLab {
                 root);
         onReference =
             store.onPeersOf(selected.assignment().compileBase(InstalledLab.REFERENCE, root));
-      } catch (SolutionException e) {
+      } catch (SolutionException _) {
         return false; // The store is the reference itself, or can't do without its own base.
       }
     }

@@ -111,7 +111,8 @@ final class VarsReport {
     Position position = step.at();
     Recording recording = debugger.record(position.node());
     if (!recording.covers(position.event())) {
-      throw new DebugException(recording.notices().get(0)); // Says why the recording ends early.
+      throw new DebugException(
+          recording.notices().getFirst()); // Says why the recording ends early.
     }
     // After a missed deadline, only the tasks that still wait at the end of the run are suspects.
     int violationEvent = failure.at();
@@ -300,7 +301,7 @@ final class VarsReport {
     int lastEventWithCode =
         recording.steps().stream()
             .filter(start -> start <= event)
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .orElse(event);
     return recording.step(lastEventWithCode).orElse(step);
   }
@@ -351,7 +352,7 @@ final class VarsReport {
   }
 
   private int lastEvent() {
-    return trace.events().get(trace.events().size() - 1).id();
+    return trace.events().getLast().id();
   }
 
   /** Lists the arguments that the user can add to the command to see related steps. */
@@ -362,7 +363,7 @@ final class VarsReport {
     List<Integer> stepEvents =
         recording.steps().stream().filter(event -> event >= 0 && event <= lastEvent()).toList();
     Optional<Integer> previous =
-        stepEvents.stream().filter(event -> event < trigger).reduce((earlier, later) -> later);
+        stepEvents.stream().filter(event -> event < trigger).reduce((_, later) -> later);
     Optional<Integer> next = stepEvents.stream().filter(event -> event > trigger).findFirst();
     // If a message triggered the step, this is where it was sent. A message that the test
     // scripted has the location PLAYED, and no student's code behind it.

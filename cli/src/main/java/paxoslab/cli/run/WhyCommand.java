@@ -204,7 +204,7 @@ public final class WhyCommand extends LabCommand {
       Sources currentSources = lab.sources(name.servers(), usedOwnConsensus, root());
       boolean checksumMatches = SolutionFinder.wereIn(currentSources, tested.sha256(), root());
       return !checksumMatches;
-    } catch (SolutionException gone) {
+    } catch (SolutionException _) {
       return true;
     }
   }
@@ -229,9 +229,9 @@ public final class WhyCommand extends LabCommand {
     List<LessonMethod> matches = LessonChoice.of(root(), List.of(problem)); // rejects an unknown id
     if (matches.size() > 1) {
       return new UserError(
-          problem + " stands for several tests; name one, such as " + matches.get(0).id());
+          problem + " stands for several tests; name one, such as " + matches.getFirst().id());
     }
-    boolean notRun = !extent.ran().contains(matches.get(0).id());
+    boolean notRun = !extent.ran().contains(matches.getFirst().id());
     return new UserError(
         "%s %s in the last grading; ./lab test --only %1$s runs it"
             .formatted(problem, notRun ? "didn't run" : "didn't fail"));

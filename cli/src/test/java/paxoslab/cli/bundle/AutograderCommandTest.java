@@ -297,7 +297,7 @@ class AutograderCommandTest {
     Path in = HandedIn.correct(root, "ada");
     Surroundings here = Surroundings.ofProcess();
     CourseOptions options = new CourseOptions(540, 768);
-    Submission submission = Submissions.fromPaths(List.of(in)).get(0);
+    Submission submission = Submissions.fromPaths(List.of(in)).getFirst();
 
     List<String> command =
         new WorkerCommands(

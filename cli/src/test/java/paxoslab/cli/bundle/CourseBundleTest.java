@@ -87,7 +87,7 @@ class CourseBundleTest {
     List<String> sets = new ArrayList<>(labs);
     Random random = new Random(1);
     for (int i = 0; i < 15; i++) {
-      sets.add(String.join(" ", labs.stream().filter(lab -> random.nextInt(3) == 0).toList()));
+      sets.add(String.join(" ", labs.stream().filter(_ -> random.nextInt(3) == 0).toList()));
     }
     sets.add(String.join(" ", labs));
     return sets.stream().filter(set -> !set.isEmpty());

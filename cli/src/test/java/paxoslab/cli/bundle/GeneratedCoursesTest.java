@@ -132,7 +132,7 @@ class GeneratedCoursesTest {
           .as("grade")
           .isEqualTo(course.lab(lab).points());
     }
-    assertThat(autogradedPoints(names.get(0))).isEqualTo(course.lab(names.get(0)).points());
+    assertThat(autogradedPoints(names.getFirst())).isEqualTo(course.lab(names.getFirst()).points());
   }
 
   static IntStream manySeeds() {
@@ -312,7 +312,7 @@ class GeneratedCoursesTest {
     List<String> listed = new ArrayList<>();
     int sum = 0;
     for (List<String> row : rows.subList(2, rows.size())) {
-      List<String> ids = idsIn(row.get(rows.get(0).indexOf("tests")));
+      List<String> ids = idsIn(row.get(rows.getFirst().indexOf("tests")));
       listed.addAll(ids);
       int expected = ids.stream().mapToInt(id -> points.getOrDefault(id, 0)).sum();
       if (row.contains("all")) {

@@ -74,9 +74,9 @@ class CourseFileTest {
     List<LessonMethod> taught = course.includedTests(Part.A);
 
     assertThat(taught).extracting(LessonMethod::id).hasSize(10).doesNotContain("A11");
-    assertThat(taught.get(0).points()).isEqualTo(20);
+    assertThat(taught.getFirst().points()).isEqualTo(20);
     assertThat(course.hints(List.of())).isEqualTo(Hints.STEPS);
-    assertThat(course.includedTests(Part.B).get(0).points()).isEqualTo(1);
+    assertThat(course.includedTests(Part.B).getFirst().points()).isEqualTo(1);
   }
 
   @Test
@@ -249,7 +249,7 @@ class CourseFileTest {
 
     CourseFile course = CourseFile.ofProject(root);
     assertThat(course.labs()).extracting(Assignment::name).containsExactly("lock", "A", "B");
-    assertThat(course.includedTests(course.labs().get(0)).get(0).points()).isEqualTo(9);
+    assertThat(course.includedTests(course.labs().getFirst()).getFirst().points()).isEqualTo(9);
     Map<String, byte[]> files = StudentsCourse.files(root);
     assertThat(files)
         .containsKeys(

@@ -130,7 +130,7 @@ record LabTree(Path root, Path tools, List<Process> started) implements AutoClos
     builder.environment().remove("JAVA_HOME");
     builder.environment().remove("LAB_MAVEN_ARGS");
     builder.environment().put("HOMEBREW_PREFIX", tools.resolve("homebrew").toString());
-    builder.environment().compute("PATH", (name, path) -> tools + ":" + path);
+    builder.environment().compute("PATH", (_, path) -> tools + ":" + path);
     Process process = builder.redirectErrorStream(true).start();
     started.add(process);
     return process;

@@ -43,7 +43,7 @@ class OwnIdsTest {
   }
 
   private String labOf(String id) {
-    return CourseFile.labOf(LessonChoice.of(root, List.of(id)).get(0));
+    return CourseFile.labOf(LessonChoice.of(root, List.of(id)).getFirst());
   }
 
   @Test

@@ -25,7 +25,7 @@ import paxoslab.course.results.ResultFolder;
 public final class VerdictWorkers implements WorkerCommands.Factory {
   @Override
   public WorkerLauncher make(Surroundings surroundings, WorkerHeaps memory, List<String> options) {
-    return (submission, out, slot) ->
+    return (submission, out, _) ->
         EndedProcess.doing(secret -> {
           try {
             String seed = secret.strip();

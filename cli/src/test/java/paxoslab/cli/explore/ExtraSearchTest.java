@@ -55,7 +55,7 @@ class ExtraSearchTest {
     Path fault = counter.seededBugFolder().resolve("server-adds-each-time.fault");
     Solution wrong = withFault(counter.referenceInStudentPackage(ROOT), fault);
 
-    assertThat(played(wrong, LessonMethod.of(counter).get(0), 20))
+    assertThat(played(wrong, LessonMethod.of(counter).getFirst(), 20))
         .contains("extra random runs violated a rule. That costs no points.")
         .contains("What broke", "./lab view", "swarm")
         .doesNotContain("0 of 1 tests", "Your test");
@@ -68,7 +68,7 @@ class ExtraSearchTest {
         ROOT.resolve("reference-solution/src/faults/acceptor-accept-ignores-promise.fault");
     Solution wrong = withFault(SolutionFinder.sources("reference", ROOT), fault);
 
-    assertThat(played(wrong, Part.A.lessons().get(0), 200))
+    assertThat(played(wrong, Part.A.lessons().getFirst(), 200))
         .contains("then accepted ballot", "That costs no points.");
   }
 
@@ -76,7 +76,7 @@ class ExtraSearchTest {
   void searchWithoutAViolationReportsItsNumberOfRuns() throws IOException {
     Solution correct = SolutionFinder.find("reference", ROOT);
 
-    assertThat(played(correct, Part.A.lessons().get(0), 5))
+    assertThat(played(correct, Part.A.lessons().getFirst(), 5))
         .isEqualTo("\n5 extra random runs violated no rule.\n");
   }
 }

@@ -28,13 +28,13 @@ final class CanvasModel {
   private final Map<String, Map<String, String>> gradesByColumn = new TreeMap<>();
 
   Map<String, String> grades(String column) {
-    return gradesByColumn.computeIfAbsent(column, key -> new TreeMap<>());
+    return gradesByColumn.computeIfAbsent(column, _ -> new TreeMap<>());
   }
 
   /** Applies each cell that differs from the current grade. An empty cell removes the grade. */
   void importGrades(Path table) throws IOException {
     List<CSVRecord> rows = UploadedFiles.rows(table);
-    List<String> header = rows.get(0).toList();
+    List<String> header = rows.getFirst().toList();
     assertThat(header).startsWith("Student", "ID").contains("Section");
     for (int column = header.indexOf("Section") + 1; column < header.size(); column++) {
       Map<String, String> grades = grades(header.get(column));

@@ -148,7 +148,7 @@ class FolderMigrationTest {
   void nextCommandFinishesAnInterruptedMigration() throws IOException {
     Path results = root.resolve("results");
     Map<String, String> old = files(results);
-    try (FolderMigration migration = new FolderMigration(root, "today", (converted, labs) -> {})) {
+    try (FolderMigration migration = new FolderMigration(root, "today", (_, _) -> {})) {
       migration.migrate(new ResultFolder(results));
     }
     Map<String, String> converted = files(results);
@@ -207,8 +207,7 @@ class FolderMigrationTest {
 
     public static void main(String[] args) throws IOException {
       Path project = Path.of(args[0]);
-      try (FolderMigration migration =
-          new FolderMigration(project, "today", (converted, labs) -> {})) {
+      try (FolderMigration migration = new FolderMigration(project, "today", (_, _) -> {})) {
         migration.migrate(new ResultFolder(project.resolve("results")));
       }
       var unused = System.in.readAllBytes();
@@ -293,7 +292,7 @@ class FolderMigrationTest {
                         .skip(1)
                         .allMatch(row -> row.contains("Points Possible"))));
     // The column "earned" of a lab's table has since come under the limit for unsafe solutions.
-    tables.replaceAll((name, table) ->
+    tables.replaceAll((_, table) ->
         table.contains(",score,earned,")
             ? table.replaceAll("(?m)(,graded,[^,]*,)\\d+", "$1")
             : table);

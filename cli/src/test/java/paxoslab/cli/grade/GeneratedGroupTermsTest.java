@@ -95,7 +95,7 @@ class GeneratedGroupTermsTest {
     List<String> folderNames = new ArrayList<>();
     for (Team team : course.teams()) {
       // Groups' ids overlap with the participants' numbers.
-      String id = team.members.get(0).id();
+      String id = team.members.getFirst().id();
       String group = team.name.isEmpty() ? "On my own" : team.name;
       String prefix = DownloadNames.moodleGroup(group, id);
       moodle.groups.put(id, team.ids());
@@ -138,7 +138,7 @@ class GeneratedGroupTermsTest {
     assertThat(moodle.grades).isEqualTo(course.expectedGrades());
     checkPages(moodle.deliver(labFolder.resolve("moodle-feedback.zip")));
 
-    Team extended = course.pairs.get(0);
+    Team extended = course.pairs.getFirst();
     if (Set.copyOf(folderNames).size() == folderNames.size() && isDistinctInTables(extended)) {
       writeTable("due.csv", "group,due", List.of(List.of(extended.name, "2020-10-27T10:00Z")));
       grade(0, "--roster due.csv");
@@ -161,7 +161,7 @@ class GeneratedGroupTermsTest {
     begin(seed);
     writeCanvasTables();
     course.alone.daysLate = 1;
-    course.teams().forEach(team -> submitToCanvas(team, team.members.get(0)));
+    course.teams().forEach(team -> submitToCanvas(team, team.members.getFirst()));
     downloadFromCanvas("first");
     // The late student has no time yet.
     switch (random.nextInt(3)) {
@@ -178,7 +178,7 @@ class GeneratedGroupTermsTest {
     }
     giveTimes(course.teams());
     checkCanvas();
-    assertThat(canvas.pages.get(course.alone.members.get(0).id())).contains("1 day late");
+    assertThat(canvas.pages.get(course.alone.members.getFirst().id())).contains("1 day late");
 
     Team pair = course.pairs.get(random.nextInt(course.pairs.size()));
     pair.points = 900;
@@ -257,7 +257,8 @@ class GeneratedGroupTermsTest {
   private void giveTimes(List<Team> teams) throws IOException {
     List<List<String>> rows = new ArrayList<>();
     for (Team team : teams) {
-      rows.add(List.of(team.members.get(0).id(), "2020-10-" + (29 + team.daysLate) + "T10:00Z"));
+      rows.add(
+          List.of(team.members.getFirst().id(), "2020-10-" + (29 + team.daysLate) + "T10:00Z"));
     }
     writeTable("times.csv", "id,submitted", rows);
     grade(0, "--roster times.csv");

@@ -88,7 +88,7 @@ final class GroupClass {
     for (String name : names) {
       pairs.add(new Team(name, members.subList(2 * pairs.size(), 2 * pairs.size() + 2)));
     }
-    alone = new Team("", List.of(members.get(members.size() - 1)));
+    alone = new Team("", List.of(members.getLast()));
   }
 
   List<Team> teams() {

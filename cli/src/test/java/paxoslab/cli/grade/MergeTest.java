@@ -52,8 +52,7 @@ class MergeTest {
   @ValueSource(strings = {"", " --lab A"})
   void stoppedShardIsNamed(String lab) throws IOException {
     folder.handIn("in", "ada");
-    Lab stopping =
-        new Lab(root, (here, memory, options) -> (submission, out, slot) -> EndedProcess.stopped());
+    Lab stopping = new Lab(root, (_, _, _) -> (_, _, _) -> EndedProcess.stopped());
     assertThat(stopping.run(("grade --in in --out p1 --shard 1/1" + lab).split(" ")))
         .isEqualTo(130);
 

@@ -24,7 +24,7 @@ final class MoodleModel {
   /** With "Allow updating records": an empty grade is skipped, but a comment is always replaced. */
   void importGrades(Path table) throws IOException {
     List<CSVRecord> rows = UploadedFiles.rows(table);
-    List<String> header = rows.get(0).toList();
+    List<String> header = rows.getFirst().toList();
     assertThat(header).contains("Identifier", "Grade", "Last modified (grade)");
     for (CSVRecord row : rows.subList(1, rows.size())) {
       String student = row.get(header.indexOf("Identifier")).substring("Participant ".length());

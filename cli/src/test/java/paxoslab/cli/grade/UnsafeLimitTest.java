@@ -79,8 +79,7 @@ class UnsafeLimitTest {
                 .mapToInt(test -> test.getAsJsonObject().get("score").getAsInt())
                 .sum())
         .isEqualTo(70);
-    String lastLine =
-        folder.read("r/autolab/bob.txt").lines().reduce("", (earlier, later) -> later);
+    String lastLine = folder.read("r/autolab/bob.txt").lines().reduce("", (_, later) -> later);
     assertThat(
             json(lastLine).getAsJsonObject("scores").asMap().values().stream()
                 .mapToInt(JsonElement::getAsInt)

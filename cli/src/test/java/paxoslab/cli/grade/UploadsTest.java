@@ -158,7 +158,7 @@ class UploadsTest {
     folder.table(
         "sheet.csv", "submission,name,id,submitted|ada,~Ada,13,@10-28|bob,Bob,14,@10-30|cy,Cy,15,");
     folder.grade(1, GRADE_A + " --format canvas,moodle");
-    String column = UploadedFiles.rows(inLabA("canvas.csv")).get(0).get(5);
+    String column = UploadedFiles.rows(inLabA("canvas.csv")).getFirst().get(5);
     canvas.grades(column).put("14", "700");
     moodle.comments.put("14", "See me");
 

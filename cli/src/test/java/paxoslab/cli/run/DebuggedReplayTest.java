@@ -167,7 +167,7 @@ class DebuggedReplayTest {
     while (true) {
       try {
         return connector.attach(arguments);
-      } catch (ConnectException e) {
+      } catch (ConnectException _) {
         Thread.onSpinWait();
       }
     }
@@ -186,7 +186,7 @@ class DebuggedReplayTest {
         for (Event event : events) {
           if (event instanceof ClassPrepareEvent prepared) {
             for (String method : methods) {
-              Location begin = prepared.referenceType().methodsByName(method).get(0).location();
+              Location begin = prepared.referenceType().methodsByName(method).getFirst().location();
               vm.eventRequestManager().createBreakpointRequest(begin).enable();
             }
           } else if (event instanceof BreakpointEvent stop) {
@@ -195,7 +195,7 @@ class DebuggedReplayTest {
         }
         events.resume();
       }
-    } catch (VMDisconnectedException e) {
+    } catch (VMDisconnectedException _) {
       return stops;
     }
   }

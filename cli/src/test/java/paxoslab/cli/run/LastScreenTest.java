@@ -68,18 +68,18 @@ class LastScreenTest {
     lab.solution(SolutionFinder.SKELETON_SOURCES, correct);
     assertThat(lab.run("test", "--only", only)).isZero();
     Map<String, String> printing = new TreeMap<>(bug.apply(correct));
-    printing.replaceAll((file, text) -> text.replace(START, START + " System.out.println(seq);"));
+    printing.replaceAll((_, text) -> text.replace(START, START + " System.out.println(seq);"));
     lab.solution(SolutionFinder.SKELETON_SOURCES, printing);
 
     lab.run("test", "--only", only);
     List<Path> traces = FailedTests.in(root.resolve("target/lab")).traces();
     Assumptions.assumeFalse(traces.isEmpty(), "a warning, or forbidden code");
-    Trace run = TraceReader.read(traces.get(0)).trace();
+    Trace run = TraceReader.read(traces.getFirst()).trace();
     assertThat(lab.out()).contains("fewer than last time", "Your code printed");
     assertEndsOnTheFailure(lab.out(), run);
 
     WatchingStudent student = new WatchingStudent();
-    student.types("vars target/lab/" + traces.get(0).getFileName(), "q");
+    student.types("vars target/lab/" + traces.getFirst().getFileName(), "q");
     student.watch(root, "--only", only);
     for (int step = 0; step <= 1; step++) {
       assertEndsOnTheFailure(student.screen(step), run);

@@ -53,7 +53,7 @@ class RoundRecordTest {
 
   private RoundRecord newRecord() {
     Report report =
-        new Report(new Palette(true), new RunAgain(root, root, "skeleton"), l -> Optional.empty());
+        new Report(new Palette(true), new RunAgain(root, root, "skeleton"), _ -> Optional.empty());
     PrintWriter screen = new PrintWriter(err);
     Surroundings surroundings =
         new Surroundings(root, root, screen, screen, false, false, Map.of(), List.of());
@@ -119,7 +119,7 @@ class RoundRecordTest {
     Trace run = failed.told().orElseThrow();
     List<TraceEvent> events = new ArrayList<>(run.events());
     while (events.size() < 20_000) {
-      events.add(new TraceEvent.Caption(events.size(), events.get(events.size() - 1).t(), "idle"));
+      events.add(new TraceEvent.Caption(events.size(), events.getLast().t(), "idle"));
     }
     SeedRun longRun =
         new SeedRun(

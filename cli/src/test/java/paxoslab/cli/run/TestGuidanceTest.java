@@ -51,7 +51,7 @@ class TestGuidanceTest {
   }
 
   private String lastLine() {
-    return lab.out().lines().reduce((earlier, later) -> later).orElseThrow();
+    return lab.out().lines().reduce((_, later) -> later).orElseThrow();
   }
 
   private Path copyTestSource(String name) throws IOException {
@@ -121,7 +121,7 @@ class TestGuidanceTest {
         {"leaveOut": "A03",
          "lessons": [{"id": "A01", "points": 77}, {"id": "A02", "visibility": "hidden"}]}
         """);
-    LessonMethod first = Part.A.lessons().get(0);
+    LessonMethod first = Part.A.lessons().getFirst();
 
     assertThat(lab.run("test", "--list", "--only", "A0")).isZero();
 

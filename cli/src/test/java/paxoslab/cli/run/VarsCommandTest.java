@@ -46,7 +46,7 @@ class VarsCommandTest {
   private void writeWithEnv(String start) throws IOException {
     Map<String, String> sources = QuietPeer.with("max = Math.max(max, seq);", start);
     sources.replaceAll(
-        (file, text) -> text.replace("Env env) {}", "Env env) { this.env = env; } Env env;"));
+        (_, text) -> text.replace("Env env) {}", "Env env) { this.env = env; } Env env;"));
     lab.solution(SolutionFinder.SKELETON_SOURCES, sources);
   }
 
@@ -201,7 +201,7 @@ class VarsCommandTest {
     TraceEvent max =
         trace.events().stream()
             .filter(event -> event instanceof TraceEvent.MaxIs answer && answer.number() == 1)
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .orElseThrow();
 
     assertThat(lab.run("vars", TRACE, "--at", "0")).isZero();

@@ -217,7 +217,7 @@ class WatchLoopTest {
     student.watch(root, "--fail-fast");
 
     assertThat(student.screen(0)).startsWith("A01");
-    assertThat(student.screen(1)).containsPattern("^=+\\R" + Part.B.lessons().get(0).id());
+    assertThat(student.screen(1)).containsPattern("^=+\\R" + Part.B.lessons().getFirst().id());
   }
 
   @Test

@@ -77,7 +77,7 @@ final class Delivery {
   }
 
   private boolean listsGroups() {
-    boolean hasCopies = !download.submissions().get(0).upload().isTeam();
+    boolean hasCopies = !download.submissions().getFirst().upload().isTeam();
     return platform == TermPlatform.CANVAS
         && (hasGroups || hasCopies)
         && tables.sheet().hasGroups();
@@ -144,7 +144,7 @@ final class Delivery {
               .map(Line::who)
               .collect(Collectors.toSet());
     } else if (platform == TermPlatform.CANVAS && upload.isTeam()) {
-      authors = Set.of(upload.authors().get(0));
+      authors = Set.of(upload.authors().getFirst());
       hasKnownAuthors = false;
     } else if (name.startsWith(TermFiles.MISNAMED)) {
       authors = Set.of();

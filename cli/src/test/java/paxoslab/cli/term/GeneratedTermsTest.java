@@ -64,7 +64,7 @@ class GeneratedTermsTest {
       if (isComparedWithDirectGrading(seed)) {
         compareWithDirectGrading();
       } else if (seed % 23 == 1) {
-        writeCourse(1, false).get(0).changeRubricAfterAppeal();
+        writeCourse(1, false).getFirst().changeRubricAfterAppeal();
       } else {
         takeRandomSteps();
       }
@@ -86,8 +86,8 @@ class GeneratedTermsTest {
   void termOfSevenLabsAndFortyStudentsEqualsTheModel() throws IOException {
     VerdictWorkers.copy(ProjectRoot.ofProcess().resolve("labs"), root.resolve("labs"));
     begin(1, TermPlatform.MOODLE, 40);
-    TermStaff staff = writeCourse(TermFiles.LABS.size(), false).get(0);
-    for (TermDownload download : console.folders.get(0).downloads) {
+    TermStaff staff = writeCourse(TermFiles.LABS.size(), false).getFirst();
+    for (TermDownload download : console.folders.getFirst().downloads) {
       staff.grade(download);
     }
     staff.followRemedies();
@@ -108,7 +108,7 @@ class GeneratedTermsTest {
   }
 
   private void compareWithDirectGrading() throws IOException {
-    TermStaff staff = writeCourse(1 + random.nextInt(3), false).get(0);
+    TermStaff staff = writeCourse(1 + random.nextInt(3), false).getFirst();
     for (int step = 0; step < 4; step++) {
       staff.compareWithDirectGrading(root.resolve("direct"));
     }

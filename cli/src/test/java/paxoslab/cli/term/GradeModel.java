@@ -265,7 +265,7 @@ final class GradeModel {
   }
 
   PersonalDates dates(int student) {
-    return dates.computeIfAbsent(student, absent -> new PersonalDates());
+    return dates.computeIfAbsent(student, _ -> new PersonalDates());
   }
 
   void appeal(int student, int points) {
@@ -302,7 +302,7 @@ final class GradeModel {
   Set<Integer> authors(String name) {
     return versions.stream()
         .filter(version -> version.name.equals(name))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(version -> version.authors)
         .orElse(Set.of());
   }
@@ -345,7 +345,7 @@ final class GradeModel {
     }
     List<Version> candidates = eligible(student);
     if (candidates.stream().anyMatch(version.rivalsInDownload::contains)
-        || candidates.get(candidates.size() - 1) != version) {
+        || candidates.getLast() != version) {
       holds.add(Hold.UNCHOSEN_VERSION);
     }
     if (appeals.stream()

@@ -35,7 +35,7 @@ public final class PreparedWorkers implements WorkerCommands.Factory {
 
   @Override
   public WorkerLauncher make(Surroundings surroundings, WorkerHeaps memory, List<String> options) {
-    return (submission, resultFile, slot) -> {
+    return (submission, resultFile, _) -> {
       if (resultsLeft-- <= 0) {
         return EndedProcess.stopped();
       }
@@ -52,14 +52,14 @@ public final class PreparedWorkers implements WorkerCommands.Factory {
         result =
             settings
                 .notRun(submission, GradeResult.Status.REFUSED, "forbidden")
-                .with(result.inputs(), List.of(result.parts().get(0).with(1000, 0, null)));
+                .with(result.inputs(), List.of(result.parts().getFirst().with(1000, 0, null)));
       }
       ResultFolder.write(
           resultFile,
           result.with(
               result.inputs(),
-              List.of(result.parts().get(0).with(maximum, result.earned(), failure))));
-      return EndedProcess.doing(secret -> {});
+              List.of(result.parts().getFirst().with(maximum, result.earned(), failure))));
+      return EndedProcess.doing(_ -> {});
     };
   }
 

@@ -73,7 +73,7 @@ record StaffMistakes(ModelledResults results, TermConsole console, Random random
             .map(submission -> pick(submission.members()))
             .findFirst()
             .orElse(null);
-    Line host = pick(download.ownSubmissions()).members().get(0);
+    Line host = pick(download.ownSubmissions()).members().getFirst();
     return withRoster(download, line -> line.equals(partner) ? line.inGroupOf(host) : line);
   }
 
@@ -84,7 +84,7 @@ record StaffMistakes(ModelledResults results, TermConsole console, Random random
 
   private Delivery withRoster(TermDownload download, UnaryOperator<Line> edit) throws IOException {
     Delivery delivery = new Delivery(results, download, random);
-    delivery.tables = download.edited(download.folder() + "-wrong", line -> true, edit);
+    delivery.tables = download.edited(download.folder() + "-wrong", _ -> true, edit);
     results.term.writeTable(delivery.tables.roster(), delivery.tables.sheet());
     return delivery;
   }
@@ -96,7 +96,7 @@ record StaffMistakes(ModelledResults results, TermConsole console, Random random
     TermDownload garbled =
         download.edited(
             download.folder() + "-garbled",
-            line -> true,
+            _ -> true,
             line -> late.contains(line) ? line.garbled() : line);
     return new Delivery(results, results.term.write(garbled), random);
   }

@@ -150,7 +150,7 @@ final class StaffTables {
       roster = "regrouped-" + console.commands.size() + ".csv";
       List<Line> lines = download.sheet().lines();
       term.writeTable(
-          roster, download.edited("", line -> true, line -> line.inGroupOf(pick(lines))).sheet());
+          roster, download.edited("", _ -> true, line -> line.inGroupOf(pick(lines))).sheet());
     }
     giveAlone(roster);
   }

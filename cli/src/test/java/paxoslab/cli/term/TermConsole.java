@@ -111,7 +111,7 @@ final class TermConsole {
   /** Runs a command, checks everything that it wrote, and gives earlier commands again. */
   void check(ModelledResults results, String options) throws IOException {
     String command = options;
-    ModelledResults first = folders.get(0);
+    ModelledResults first = folders.getFirst();
     if (results != first && !first.given.isEmpty() && results.earlierStage == null) {
       command += " --after " + first.folder.getFileName();
       results.earlierStage = first;
@@ -127,8 +127,8 @@ final class TermConsole {
         .as("the exit status")
         .isEqualTo(results.expectsHolds() || results.expectsMissingUpload() || isSumOpen ? 1 : 0);
     new ExportCheck(results).run();
-    new ExportCheck(folders.get(folders.size() - 1)).checkStageSum();
-    Set<String> earlier = checked.computeIfAbsent(results, key -> new LinkedHashSet<>());
+    new ExportCheck(folders.getLast()).checkStageSum();
+    Set<String> earlier = checked.computeIfAbsent(results, _ -> new LinkedHashSet<>());
     // Unlike the files and tables that come with them, these options are new decisions.
     earlier.add(command.replaceAll(" --regrade \\S+", ""));
     for (String earlierCommand : earlier) {

@@ -145,7 +145,7 @@ final class TermFiles {
           repositories.put(group, next);
           if (platform.hasExtensions() && random.nextInt(4) == 0) {
             extensions.put(
-                teams.get(team).get(0), deadline(assignment).plus(Duration.ofDays(1L + round)));
+                teams.get(team).getFirst(), deadline(assignment).plus(Duration.ofDays(1L + round)));
           }
         }
         Upload upload = uploads.getOrDefault(team, unchangedRepository(group, lab));
@@ -163,10 +163,10 @@ final class TermFiles {
             Upload second =
                 upload
                     .withFiles(contents++, points(lab, labCount), false)
-                    .named("final-" + "x".repeat(1 + round) + "-login" + members.get(0).who());
+                    .named("final-" + "x".repeat(1 + round) + "-login" + members.getFirst().who());
             // The grader reads a download in the order of its names.
             submissions.add(submissions.size() - 1, new Delivered(second, members));
-            studentsWithTwoFolders.add(members.get(0).who());
+            studentsWithTwoFolders.add(members.getFirst().who());
           }
         }
       }
@@ -284,7 +284,7 @@ final class TermFiles {
   String writeCanvasTimes(TermDownload download) throws IOException {
     List<String> rows = new ArrayList<>(List.of("id,submitted"));
     for (Delivered late : download.lateSubmissions()) {
-      rows.add(platform.id(0, late.members().get(0).who()) + "," + late.upload().time());
+      rows.add(platform.id(0, late.members().getFirst().who()) + "," + late.upload().time());
     }
     return writeRows(download.folder() + "-times.csv", rows);
   }
@@ -295,13 +295,13 @@ final class TermFiles {
   }
 
   private void remember(String key, Line line) {
-    studentsByKey.computeIfAbsent(key, absent -> new TreeSet<>()).add(line.who());
+    studentsByKey.computeIfAbsent(key, _ -> new TreeSet<>()).add(line.who());
   }
 
   /** Writes a version with the same labs as an upload, but other points. */
   Upload writeMailed(Upload upload, Path folder) throws IOException {
     SortedMap<Integer, Integer> points = new TreeMap<>(upload.points());
-    points.replaceAll((lab, old) -> 200 * random.nextInt(6));
+    points.replaceAll((_, _) -> 200 * random.nextInt(6));
     Upload mailed = upload.withFiles(contents++, points, false);
     writeSources(mailed, folder::resolve);
     return mailed;

@@ -31,7 +31,7 @@ enum TermPlatform {
         int id = 700 + 50 * upload.assignment() + number(upload.group());
         return DownloadNames.moodleGroup(upload.group(), String.valueOf(id));
       }
-      Line line = submission.members().get(0);
+      Line line = submission.members().getFirst();
       String group = upload.group().isEmpty() ? "" : upload.group() + "-";
       return DownloadNames.moodlePerson(group + line.name(), id(upload.assignment(), line.who()));
     }
@@ -91,7 +91,7 @@ enum TermPlatform {
     }
 
     private String prefix(Delivered submission, boolean isLate) {
-      Line line = submission.members().get(0);
+      Line line = submission.members().getFirst();
       String name = submission.upload().isTeam() ? submission.upload().group() : lastFirst(line);
       return DownloadNames.canvas(name, isLate, id(0, line.who()));
     }
@@ -120,7 +120,7 @@ enum TermPlatform {
   BLACKBOARD {
     @Override
     String folder(Delivered submission) {
-      return "login" + submission.members().get(0).who();
+      return "login" + submission.members().getFirst().who();
     }
 
     @Override
@@ -146,13 +146,13 @@ enum TermPlatform {
   BRIGHTSPACE {
     @Override
     String folder(Delivered submission) {
-      Line line = submission.members().get(0);
+      Line line = submission.members().getFirst();
       return line.name() + "_" + (90_000 + line.who());
     }
 
     @Override
     String file(Delivered submission, String name) {
-      Line line = submission.members().get(0);
+      Line line = submission.members().getFirst();
       return "%d-%d - %s - %s/%s"
           .formatted(
               90_000 + line.who(),
@@ -212,7 +212,7 @@ enum TermPlatform {
       // A group keeps its folder in all labs, whoever is in it.
       return submission.upload().isTeam()
           ? submission.upload().group() + " (" + groupId(submission) + ")"
-          : member(submission.members().get(0));
+          : member(submission.members().getFirst());
     }
 
     private String groupId(Delivered submission) {
@@ -231,10 +231,12 @@ enum TermPlatform {
     @Override
     void about(Path download, List<Delivered> all) throws IOException {
       String head =
-          all.get(0).upload().isTeam() ? "Group,ID,Members" : "Display ID,ID,Last Name,First Name";
+          all.getFirst().upload().isTeam()
+              ? "Group,ID,Members"
+              : "Display ID,ID,Last Name,First Name";
       StringBuilder text = new StringBuilder("Lab,Points\n\n" + head + ",grade,Submission date\n");
       for (Delivered submission : all) {
-        Line line = submission.members().get(0);
+        Line line = submission.members().getFirst();
         if (submission.upload().isTeam()) {
           String names =
               submission.members().stream().map(Line::name).collect(Collectors.joining("; "));
@@ -259,7 +261,7 @@ enum TermPlatform {
     @Override
     String folder(Delivered submission) {
       String ownName = submission.upload().group();
-      return ownName.isEmpty() ? "paxos-login" + submission.members().get(0).who() : ownName;
+      return ownName.isEmpty() ? "paxos-login" + submission.members().getFirst().who() : ownName;
     }
 
     @Override
@@ -400,7 +402,7 @@ enum TermPlatform {
   }
 
   private static String written(Delivered submission, String pattern) {
-    return submission.members().get(0).isGarbled()
+    return submission.members().getFirst().isGarbled()
         ? GARBLED
         : time(submission.upload().time(), pattern);
   }

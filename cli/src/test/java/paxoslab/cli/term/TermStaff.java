@@ -192,7 +192,7 @@ final class TermStaff {
 
   /** Grants an appeal, and then halves or doubles the maximum. */
   void changeRubricAfterAppeal() throws IOException {
-    TermDownload download = results.downloads.get(0);
+    TermDownload download = results.downloads.getFirst();
     grade(download);
     Delivered submission = pick(download.submissions());
     tables(download).appeal(submission, pick(submission.members()));
@@ -270,7 +270,7 @@ final class TermStaff {
       return;
     }
     List<TermDownload> ofLab = ofSameLab(pick(List.copyOf(results.given)));
-    TermDownload old = ofLab.get(ofLab.size() - 1);
+    TermDownload old = ofLab.getLast();
     grade(old);
     followRemedies();
     TermDownload fresh =
@@ -397,8 +397,8 @@ final class TermStaff {
 
   /** Appeals only a result that the part has, and that will count after the merge. */
   private void appealInPart(TermDownload download, Path part) throws IOException {
-    Delivered submission = download.ownSubmissions().get(0);
-    Line student = submission.members().get(0);
+    Delivered submission = download.ownSubmissions().getFirst();
+    Line student = submission.members().getFirst();
     if (results.given.size() == 1
         && !hasRepaired
         && !term.people.mayBeAsked(student.who(), platform)

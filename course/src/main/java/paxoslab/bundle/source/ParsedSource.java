@@ -31,7 +31,7 @@ public record ParsedSource(CompilationUnitTree unit, Trees trees) {
       JavacTask task =
           (JavacTask)
               compiler.getTask(
-                  null, libraries, ignored -> {}, List.of("-proc:none"), null, List.of(source));
+                  null, libraries, _ -> {}, List.of("-proc:none"), null, List.of(source));
       Trees trees = Trees.instance(task);
       return new ParsedSource(task.parse().iterator().next(), trees);
     }

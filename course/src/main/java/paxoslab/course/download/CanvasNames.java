@@ -58,7 +58,7 @@ public final class CanvasNames {
     for (String name : names) {
       List<ParsedEntry> readings = readings(name);
       if (readings.size() == 1) {
-        clearSubmissions.add(readings.get(0).student().submission());
+        clearSubmissions.add(readings.getFirst().student().submission());
       }
       readings.stream()
           .map(reading -> reading.student().replyTo())
@@ -106,7 +106,7 @@ public final class CanvasNames {
   }
 
   private static ParsedEntry likeliest(List<ParsedEntry> readings) {
-    ParsedEntry likeliest = readings.get(0);
+    ParsedEntry likeliest = readings.getFirst();
     for (ParsedEntry next : readings.subList(1, readings.size())) {
       String id = likeliest.student().id();
       boolean mayBeAttachment =

@@ -127,7 +127,7 @@ record Download(Closeable source, SortedMap<String, Download.Content> files) imp
       return Collections.list(zip.getEntries()).stream()
           .map(ZipArchiveEntry::getName)
           .anyMatch(path -> Intake.isSource(path) || Intake.isArchive(path));
-    } catch (IOException e) {
+    } catch (IOException _) {
       // It is a tar, or large, or damaged. Intake reads it later, and reports any damage.
       return true;
     }

@@ -258,7 +258,7 @@ public enum DownloadFormat {
       DownloadEntry uploader = CANVAS.parse(name).map(ParsedEntry::student).orElse(null);
       if (uploader != null && !uploader.isAnonymous()) {
         uploaders.add(uploader);
-        entriesById.computeIfAbsent(uploader.id(), id -> new ArrayList<>()).add(name);
+        entriesById.computeIfAbsent(uploader.id(), _ -> new ArrayList<>()).add(name);
       }
     }
     boolean isOneUploader =

@@ -106,8 +106,8 @@ final class DownloadSplitter {
       String root = "";
       if (format == DownloadFormat.PLAIN
           && names.size() == 1
-          && download.isDirectory(names.get(0))) {
-        String folder = names.get(0);
+          && download.isDirectory(names.getFirst())) {
+        String folder = names.getFirst();
         DownloadFormat innerFormat = formatOfOnlyFolder(path, download, folder);
         boolean isZip = !Files.isDirectory(path);
         boolean wrapsAllSubmissions =
@@ -183,8 +183,7 @@ final class DownloadSplitter {
         }
         textsWithCode.add(name);
       }
-      addIfLastAttempt(
-          name, entry, attemptTimes.computeIfAbsent(submission, key -> new TreeSet<>()));
+      addIfLastAttempt(name, entry, attemptTimes.computeIfAbsent(submission, _ -> new TreeSet<>()));
     }
     entriesBySubmission.values().forEach(this::dropTextBesideFiles);
     earlierAttempts = attemptTimes.values().stream().mapToInt(times -> times.size() - 1).sum();
@@ -224,7 +223,7 @@ final class DownloadSplitter {
       entriesBySubmission.remove(submission);
       students.remove(submission);
     }
-    entriesBySubmission.computeIfAbsent(submission, key -> new ArrayList<>()).add(name);
+    entriesBySubmission.computeIfAbsent(submission, _ -> new ArrayList<>()).add(name);
     students.putIfAbsent(submission, List.of(studentWithTime(entry, name)));
     if (format.isMarkedLate(name)) {
       markedLate.add(submission);
@@ -259,7 +258,7 @@ final class DownloadSplitter {
         DownloadEntry fromFolderName =
             Objects.requireNonNull(studentsFromNames.get(submission.getKey()));
         // A submission that the staff added has none of Sakai's files with members and times.
-        if (format.parse(submission.getValue().get(0)).isPresent()) {
+        if (format.parse(submission.getValue().getFirst()).isPresent()) {
           students.put(
               submission.getKey(),
               sakai.students(fromFolderName, collectFiles(submission.getValue(), download)));

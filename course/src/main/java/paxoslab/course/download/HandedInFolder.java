@@ -50,7 +50,7 @@ public final class HandedInFolder implements Closeable {
   private final Map<String, Path> repaired = new HashMap<>();
 
   public HandedInFolder(ResultFolder results) {
-    this(results, (repair, beside, incoming) -> beside == null);
+    this(results, (_, beside, _) -> beside == null);
   }
 
   public HandedInFolder(ResultFolder results, RepairMatcher matcher) {

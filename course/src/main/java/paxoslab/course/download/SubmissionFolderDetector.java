@@ -108,6 +108,6 @@ final class SubmissionFolderDetector {
     }
     return new CourseException(
         "%s has %s in it, so it is one submission, not a directory of them; leave out --in"
-            .formatted(path, sources.get(0)));
+            .formatted(path, sources.getFirst()));
   }
 }

@@ -37,8 +37,8 @@ final class SubmissionPacker {
             .toList();
     if (archives.size() == 1
         && files.keySet().stream().noneMatch(SubmissionFolderDetector::isSource)) {
-      Path target = folder.resolve(name + Submissions.archiveSuffix(archives.get(0).getKey()));
-      try (InputStream in = archives.get(0).getValue().open()) {
+      Path target = folder.resolve(name + Submissions.archiveSuffix(archives.getFirst().getKey()));
+      try (InputStream in = archives.getFirst().getValue().open()) {
         Files.copy(in, target, StandardCopyOption.REPLACE_EXISTING);
       }
       return target;

@@ -31,7 +31,7 @@ public final class GradingCost {
     for (LessonResult result : grader.score(settings.lessons(), GradingListener.SILENT).results()) {
       for (PartPlan plan : settings.parts()) {
         if (plan.test().id().equals(result.lesson().id())) {
-          events += (long) plan.test().seeds() * result.runs().get(0).events();
+          events += (long) plan.test().seeds() * result.runs().getFirst().events();
         }
       }
     }

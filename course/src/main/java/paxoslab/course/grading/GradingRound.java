@@ -210,7 +210,7 @@ public final class GradingRound {
     String errors = worker.errorTail();
     if (worker.exitStatus() == WorkerLauncher.CANNOT_RUN_PEERS) {
       String lastLine =
-          errors.lines().reduce((earlier, later) -> later).orElse("the grader can't run peers");
+          errors.lines().reduce((_, later) -> later).orElse("the grader can't run peers");
       throw new CourseException(lastLine);
     }
     String reason = "the worker ended with status " + worker.exitStatus();

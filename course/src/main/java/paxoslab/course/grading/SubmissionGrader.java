@@ -137,10 +137,14 @@ public record SubmissionGrader(
    */
   private static String rejectionReason(List<Refusal> refusals) {
     if (refusals.size() == 1) {
-      return refusals.get(0).toString();
+      return refusals.getFirst().toString();
     }
     StringBuilder reason = new StringBuilder();
-    reason.append(refusals.get(0)).append(" (and ").append(refusals.size() - 1).append(" more)");
+    reason
+        .append(refusals.getFirst())
+        .append(" (and ")
+        .append(refusals.size() - 1)
+        .append(" more)");
     refusals.forEach(refusal -> reason.append("\n  ").append(refusal));
     return reason.toString();
   }
@@ -278,7 +282,7 @@ public record SubmissionGrader(
           new Grader(solution, RunOptions.seeds(seeds), guardedHosts).grade(lessons, this);
         }
         return true;
-      } catch (TimeUp e) {
+      } catch (TimeUp _) {
         return false;
       } catch (UncheckedIOException e) {
         throw e.getCause();

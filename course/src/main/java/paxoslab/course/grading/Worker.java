@@ -34,7 +34,7 @@ final class Worker {
       OutputStream in = process.getOutputStream();
       in.write((secret + "\n").getBytes(StandardCharsets.UTF_8));
       in.flush();
-    } catch (IOException e) {
+    } catch (IOException _) {
       // The process has already exited, and await will find out why.
       process.destroy();
     }
@@ -50,7 +50,7 @@ final class Worker {
         }
         line = lines.readLine();
       }
-    } catch (IOException | NumberFormatException e) {
+    } catch (IOException | NumberFormatException _) {
       // The process exited in the middle of a line, so there is no more progress to read.
     }
   }
@@ -66,7 +66,7 @@ final class Worker {
         }
         count = text.read(buffer);
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       synchronized (errorTail) {
         errorTail.append("(its errors could not be read)");
       }

@@ -68,7 +68,7 @@ final class AuthorResolver {
     this.known = known;
     this.lab = lab;
     for (DownloadEntry entry : entries) {
-      entriesBySubmission.computeIfAbsent(entry.submission(), key -> new ArrayList<>()).add(entry);
+      entriesBySubmission.computeIfAbsent(entry.submission(), _ -> new ArrayList<>()).add(entry);
     }
     // A table of dates may name only one partner, and the staff's teams correct the platform's.
     List<RosterFile> sorted = new ArrayList<>(given);
@@ -126,7 +126,7 @@ final class AuthorResolver {
    * @param students its entries in the download
    */
   private List<Integer> resolve(LabSubmission old, List<DownloadEntry> students) {
-    DownloadEntry first = students.get(0);
+    DownloadEntry first = students.getFirst();
     for (Map.Entry<RosterFile, RosterAuthors> roster : rosters.entrySet()) {
       List<Integer> listed =
           listedIn(roster.getValue(), old, first, roster.getKey().isFromMoodle());

@@ -317,12 +317,8 @@ public final class CoursePeople extends KnownPeople {
   public Map<Integer, List<Hold>> doubts() {
     Map<Integer, Set<Integer>> matches = new HashMap<>();
     for (Question question : openQuestions()) {
-      matches
-          .computeIfAbsent(question.first(), key -> new LinkedHashSet<>())
-          .add(question.second());
-      matches
-          .computeIfAbsent(question.second(), key -> new LinkedHashSet<>())
-          .add(question.first());
+      matches.computeIfAbsent(question.first(), _ -> new LinkedHashSet<>()).add(question.second());
+      matches.computeIfAbsent(question.second(), _ -> new LinkedHashSet<>()).add(question.first());
     }
     Map<Integer, List<Hold>> doubts = new TreeMap<>();
     matches.forEach((person, others) -> doubts.put(person, List.of(mayBeOneOf(others))));

@@ -39,7 +39,7 @@ public final class GroupIndex<T> {
 
   private static void add(Map<String, Set<String>> groupsByName, String name, String group) {
     if (!name.isEmpty()) {
-      groupsByName.computeIfAbsent(name, key -> new LinkedHashSet<>()).add(group);
+      groupsByName.computeIfAbsent(name, _ -> new LinkedHashSet<>()).add(group);
     }
   }
 

@@ -206,12 +206,12 @@ public sealed class KnownPeople permits CoursePeople {
     for (int i = 0; i < mentions.size(); i++) {
       int person = grouping.personOf(i);
       PersonMention mention = personal.get(i);
-      mentionsByPerson.computeIfAbsent(person, key -> new ArrayList<>()).add(i);
+      mentionsByPerson.computeIfAbsent(person, _ -> new ArrayList<>()).add(i);
       for (Identifier identifier : mention.identifiers()) {
-        peopleByIdentifier.computeIfAbsent(identifier, key -> new TreeSet<>()).add(person);
+        peopleByIdentifier.computeIfAbsent(identifier, _ -> new TreeSet<>()).add(person);
       }
       for (String name : PersonName.normalizedForms(mention.name())) {
-        peopleByName.computeIfAbsent(name, key -> new TreeSet<>()).add(person);
+        peopleByName.computeIfAbsent(name, _ -> new TreeSet<>()).add(person);
       }
     }
   }

@@ -21,7 +21,7 @@ public record LabAssignments(Map<String, List<String>> worksheets, Map<String, S
 
   /** A lab's worksheets, as a list that can be changed. */
   public List<String> worksheetsOf(String lab) {
-    return worksheets.computeIfAbsent(lab, key -> new ArrayList<>());
+    return worksheets.computeIfAbsent(lab, _ -> new ArrayList<>());
   }
 
   /** Makes a Moodle worksheet the one that a lab's grades go into. */

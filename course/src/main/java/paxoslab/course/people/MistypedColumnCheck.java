@@ -31,7 +31,7 @@ public final class MistypedColumnCheck {
       throw new CourseException(
           ("%s: the column \"%s\" is unknown, so this table would remove %d of %d students from the"
                   + " class list; call it due, submitted or late_days, or delete it if this is the new class list")
-              .formatted(file, unknown.get(0), leftOut.size(), classSize));
+              .formatted(file, unknown.getFirst(), leftOut.size(), classSize));
     }
   }
 }

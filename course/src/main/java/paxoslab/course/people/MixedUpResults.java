@@ -62,7 +62,7 @@ public final class MixedUpResults {
     for (Question question : known.grouping().questions()) {
       links.add(Set.of(question.first(), question.second()));
     }
-    Set<Integer> team = new HashSet<>(links.get(0));
+    Set<Integer> team = new HashSet<>(links.getFirst());
     int sizeBefore;
     do {
       sizeBefore = team.size();

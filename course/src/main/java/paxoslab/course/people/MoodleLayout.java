@@ -53,7 +53,7 @@ final class MoodleLayout {
     boolean hasParticipantNumbers =
         !table.rows().isEmpty()
             && RosterColumn.SUBMISSION.indexIn(table.header()) < 0
-            && table.rows().stream().allMatch(row -> row.cells().get(0).matches(IDENTIFIER));
+            && table.rows().stream().allMatch(row -> row.cells().getFirst().matches(IDENTIFIER));
     if (!hasParticipantNumbers) {
       return Optional.empty();
     }
@@ -68,7 +68,7 @@ final class MoodleLayout {
   }
 
   private static boolean isGradeBesideMaximum(RosterTable table, int grade) {
-    String maximum = table.rows().get(0).cells().get(grade + 1).strip();
+    String maximum = table.rows().getFirst().cells().get(grade + 1).strip();
     // A roster may have numbers in such columns as late_days and section.
     return table.header().subList(grade, grade + 3).stream().noneMatch(RosterColumn::isKnownHeader)
         && Worksheet.NUMBER.matcher(maximum).matches()
@@ -87,12 +87,12 @@ final class MoodleLayout {
     List<Row> rows = new ArrayList<>();
     for (Row row : table.rows()) {
       List<String> cells = new ArrayList<>(order.stream().map(row.cells()::get).toList());
-      cells.set(0, cells.get(0).strip());
+      cells.set(0, cells.getFirst().strip());
       rows.add(new Row(row.line(), cells));
     }
     // Every participant's number has the same prefix.
     while (rows.size() > 1
-        && !identifierShape(rows.get(rows.size() - 1)).equals(identifierShape(rows.get(0)))) {
+        && !identifierShape(rows.getLast()).equals(identifierShape(rows.getFirst()))) {
       rows.remove(rows.size() - 1);
     }
     return new RosterTable(table.file(), order.stream().map(table.header()::get).toList(), rows);
@@ -100,7 +100,7 @@ final class MoodleLayout {
 
   /** A row's first cell with each number replaced by 0, such as {@code participant0}. */
   private static String identifierShape(Row row) {
-    return RosterColumn.normalize(row.cells().get(0)).replaceAll("\\d+", "0");
+    return RosterColumn.normalize(row.cells().getFirst()).replaceAll("\\d+", "0");
   }
 
   /**

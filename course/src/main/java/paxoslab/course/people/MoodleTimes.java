@@ -314,13 +314,13 @@ record MoodleTimes(RosterTable table, int gradeColumn) {
     }
     // The due date is the second of the three date columns. To find the first, walk left past unset
     // dates, whose cells are empty. This stops at the status column, which is never empty.
-    int opensColumn = columnsWithDates.get(0);
+    int opensColumn = columnsWithDates.getFirst();
     while (cells(opensColumn - 1).stream().allMatch(String::isEmpty)) {
       opensColumn--;
     }
     int afterDateColumns = opensColumn + DATE_COLUMNS;
     boolean hasExpectedLayout =
-        columnsWithDates.get(0) < afterDateColumns && afterDateColumns <= gradeColumn;
+        columnsWithDates.getFirst() < afterDateColumns && afterDateColumns <= gradeColumn;
     if (hasExpectedLayout) {
       return readColumn(opensColumn + 1, zone);
     }

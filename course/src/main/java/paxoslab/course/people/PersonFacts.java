@@ -100,7 +100,7 @@ final class PersonFacts {
 
   private void put(Field field, String text) {
     if (!text.isEmpty()) {
-      values.computeIfAbsent(field, key -> new HashSet<>()).add(text);
+      values.computeIfAbsent(field, _ -> new HashSet<>()).add(text);
     }
   }
 

@@ -203,7 +203,7 @@ final class PersonGrouping {
       for (Identifier identifier : mention.identifiers()) {
         if (!ambiguous.contains(identifier)) {
           ScopedIdentifier scoped = new ScopedIdentifier(mention.isRow(), identifier);
-          join(index, firstMentions.computeIfAbsent(scoped, key -> index));
+          join(index, firstMentions.computeIfAbsent(scoped, _ -> index));
         }
       }
     }
@@ -220,7 +220,7 @@ final class PersonGrouping {
       PersonMention mention = mentions.get(i);
       for (Identifier identifier : mention.identifiers()) {
         if (!ambiguous.contains(identifier)) {
-          byIdentifier.computeIfAbsent(identifier, key -> new ArrayList<>()).add(i);
+          byIdentifier.computeIfAbsent(identifier, _ -> new ArrayList<>()).add(i);
         }
       }
     }
@@ -229,7 +229,7 @@ final class PersonGrouping {
       PersonMention mention = mentions.get(i);
       if (mention.name().isEmpty() && !mention.submission().isEmpty()) {
         byIdentifier
-            .computeIfAbsent(RosterColumn.foldCase(mention.submission()), key -> new ArrayList<>())
+            .computeIfAbsent(RosterColumn.foldCase(mention.submission()), _ -> new ArrayList<>())
             .add(i);
       }
     }
@@ -310,8 +310,8 @@ final class PersonGrouping {
               .toList();
       if (candidates.size() == 1 && !match.isGuess()) {
         submittersByNamedPerson
-            .computeIfAbsent(candidates.get(0), key -> new TreeMap<>())
-            .computeIfAbsent(match.rank(), rank -> new ArrayList<>())
+            .computeIfAbsent(candidates.getFirst(), _ -> new TreeMap<>())
+            .computeIfAbsent(match.rank(), _ -> new ArrayList<>())
             .add(submitter);
       } else if (!match.isTeam()) {
         candidates.forEach(candidate -> addPossibleMatch(submitter, candidate));
@@ -362,7 +362,7 @@ final class PersonGrouping {
     Map<String, Set<Integer>> peopleByName = new HashMap<>();
     for (int person : people.keySet()) {
       for (String name : details(person).normalizedNames) {
-        peopleByName.computeIfAbsent(name, key -> new TreeSet<>()).add(person);
+        peopleByName.computeIfAbsent(name, _ -> new TreeSet<>()).add(person);
       }
     }
     Map<Integer, Set<Integer>> namesakes = new TreeMap<>();

@@ -97,7 +97,7 @@ public final class PersonName {
         forms.add(String.join("", rotated));
       } else {
         joinedForms(rotated.subList(1, rotated.size()))
-            .forEach(rest -> forms.add(rotated.get(0) + rest));
+            .forEach(rest -> forms.add(rotated.getFirst() + rest));
       }
       Collections.rotate(rotated, 1);
     }

@@ -70,8 +70,7 @@ public record Roster(List<Student> students) {
               Objects.toString(student.due(), ""),
               Objects.toString(student.lateDays(), ""),
               student.replyTo());
-      table.row(
-          Stream.concat(cells, student.dateNotes().cells().stream()).toList(), column -> true);
+      table.row(Stream.concat(cells, student.dateNotes().cells().stream()).toList(), _ -> true);
     }
     return table.bytes();
   }

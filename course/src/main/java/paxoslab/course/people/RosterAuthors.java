@@ -29,7 +29,7 @@ final class RosterAuthors {
       rowsById.put(known.mentions.get(row).digitsOfId(), row);
       String submission = PersonMention.normalizeId(known.mentions.get(row).submission());
       if (!submission.isEmpty()) {
-        rowsByNormalizedSubmission.computeIfAbsent(submission, key -> new ArrayList<>()).add(row);
+        rowsByNormalizedSubmission.computeIfAbsent(submission, _ -> new ArrayList<>()).add(row);
       }
     }
   }

@@ -113,7 +113,7 @@ public final class SubmissionIndex {
 
   /** Changes a submission, if it is known, and keeps its position. */
   void update(String lab, String name, UnaryOperator<LabSubmission> change) {
-    submissions.computeIfPresent(new LabAndName(lab, name), (key, old) -> change.apply(old));
+    submissions.computeIfPresent(new LabAndName(lab, name), (_, old) -> change.apply(old));
   }
 
   /**
@@ -348,10 +348,10 @@ public final class SubmissionIndex {
         inLab(lab).stream().filter(LabSubmission::hasResult).sorted(priority.reversed()).toList();
     for (LabSubmission submission : bestFirst) {
       for (int person : known.peopleOf(submission.authors)) {
-        LabSubmission best = bestByPerson.computeIfAbsent(person, key -> submission);
+        LabSubmission best = bestByPerson.computeIfAbsent(person, _ -> submission);
         if (priority.compare(submission, best) == 0) {
           counting
-              .computeIfAbsent(person, key -> new TreeMap<>())
+              .computeIfAbsent(person, _ -> new TreeMap<>())
               .put(submission.resultName, submission.name);
         }
       }

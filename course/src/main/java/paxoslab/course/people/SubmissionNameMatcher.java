@@ -75,12 +75,12 @@ final class SubmissionNameMatcher {
       Stream.of(name.split(" ")).forEach(word -> put(NAME_AMONG_WORDS, word, person));
     }
     PersonName.joinedForms(mention.name()).forEach(name -> put(NAME_INSIDE_WORD, name, person));
-    names.computeIfAbsent(person, key -> new TreeSet<>()).add(mention.name());
+    names.computeIfAbsent(person, _ -> new TreeSet<>()).add(mention.name());
   }
 
   private void put(int rank, String text, int person) {
     if (!text.isEmpty()) {
-      people.computeIfAbsent(new Clue(rank, text), key -> new TreeSet<>()).add(person);
+      people.computeIfAbsent(new Clue(rank, text), _ -> new TreeSet<>()).add(person);
     }
   }
 
@@ -167,7 +167,7 @@ final class SubmissionNameMatcher {
           words
               .subList(from, to + 1)
               .forEach(word ->
-                  wordsByPerson.computeIfAbsent(owner, key -> new HashSet<>()).add(word.group()));
+                  wordsByPerson.computeIfAbsent(owner, _ -> new HashSet<>()).add(word.group()));
         }
       }
     }
@@ -206,7 +206,7 @@ final class SubmissionNameMatcher {
               .mapToInt(name -> PersonName.countMatchedLetters(submission, name))
               .max()
               .orElse(0);
-      byMatchedLetters.computeIfAbsent(letters, key -> new TreeSet<>()).add(person);
+      byMatchedLetters.computeIfAbsent(letters, _ -> new TreeSet<>()).add(person);
     }
     return byMatchedLetters.isEmpty() || byMatchedLetters.lastKey() == 0
         ? findInsideWord(pieces)

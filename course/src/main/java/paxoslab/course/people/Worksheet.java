@@ -318,7 +318,9 @@ public record Worksheet(
   }
 
   private String maximumCell() {
-    return isFromMoodle() ? table.rows().get(0).cells().get(gradeColumn + 1) : canvasMaximumCell();
+    return isFromMoodle()
+        ? table.rows().getFirst().cells().get(gradeColumn + 1)
+        : canvasMaximumCell();
   }
 
   /** Canvas gives the maximums in an extra row, labelled "Points Possible". */
@@ -349,7 +351,7 @@ public record Worksheet(
 
   /** The id of a row's student; empty if the row is not a student's. */
   public String id(Row row) {
-    String cell = isFromMoodle() ? row.cells().get(0) : table.cell(row, "ID");
+    String cell = isFromMoodle() ? row.cells().getFirst() : table.cell(row, "ID");
     // A spreadsheet may have saved 17 as 17.0.
     Matcher number = LAST_NUMBER.matcher(cell.strip().replaceFirst("[.,]0+$", ""));
     return number.find() ? number.group(1) : "";
@@ -409,7 +411,9 @@ public record Worksheet(
   private Student moodleStudent(Row row) {
     boolean hasNames = hasMoodleNames();
     String name =
-        hasNames ? candidateCells(row, RosterColumn.NAME, MOODLE_NAME_INDEX).get(0).strip() : "";
+        hasNames
+            ? candidateCells(row, RosterColumn.NAME, MOODLE_NAME_INDEX).getFirst().strip()
+            : "";
     // Search after the name, which may contain "@" too.
     int firstEmailIndex = hasNames ? MOODLE_EMAIL_INDEX : MOODLE_NAME_INDEX;
     String email =

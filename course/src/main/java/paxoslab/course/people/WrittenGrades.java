@@ -57,15 +57,12 @@ public final class WrittenGrades {
 
   private void add(Worksheet upload) {
     Worksheet sheet =
-        upload.isFromMoodle()
-            ? upload
-            : upload.withGradeColumn(
-                upload.table().header().get(upload.table().header().size() - 1));
+        upload.isFromMoodle() ? upload : upload.withGradeColumn(upload.table().header().getLast());
     sheet.grades().forEach((id, grade) -> allow(key(sheet, id), grade));
   }
 
   private void allow(String key, String grade) {
-    saved.replaceable.computeIfAbsent(key, absent -> new TreeSet<>()).add(grade);
+    saved.replaceable.computeIfAbsent(key, _ -> new TreeSet<>()).add(grade);
   }
 
   /**

@@ -29,7 +29,7 @@ public record GradedBug(List<PartResult> parts) implements ScoredBug {
       PartFailure failure = part.failure();
       if (failure != null) {
         String firstLabel = failure.sameAs() == null ? part.label() : failure.sameAs();
-        partsByBug.computeIfAbsent(firstLabel, key -> new ArrayList<>()).add(part);
+        partsByBug.computeIfAbsent(firstLabel, _ -> new ArrayList<>()).add(part);
       }
     }
     Map<String, String> topics = new LinkedHashMap<>();
@@ -46,7 +46,7 @@ public record GradedBug(List<PartResult> parts) implements ScoredBug {
   }
 
   public PartResult first() {
-    return parts.get(0);
+    return parts.getFirst();
   }
 
   /** The first part's failure, which has the bug's report. */

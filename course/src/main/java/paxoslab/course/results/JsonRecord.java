@@ -16,7 +16,7 @@ import paxoslab.util.files.WholeFile;
 public record JsonRecord<T>(ResultFolder folder, String name, Class<T> type) {
   /** Empty if the file is missing, or damaged, which the command then reports. */
   public Optional<T> read() throws IOException {
-    return read(content -> true);
+    return read(_ -> true);
   }
 
   /** As {@link #read()}, with a check for the missing fields, which Gson leaves null. */
@@ -28,7 +28,7 @@ public record JsonRecord<T>(ResultFolder folder, String name, Class<T> type) {
     T content;
     try {
       content = InstantJson.GSON.fromJson(Files.readString(file), type);
-    } catch (JsonParseException | DateTimeException | CharacterCodingException e) {
+    } catch (JsonParseException | DateTimeException | CharacterCodingException _) {
       content = null;
     }
     if (content == null || !isComplete.test(content)) {

@@ -138,7 +138,7 @@ public record ResultFolder(Path root, UserFiles userFiles, @Nullable Path overla
       if (channel.tryLock() != null) {
         return channel;
       }
-    } catch (OverlappingFileLockException e) {
+    } catch (OverlappingFileLockException _) {
       // This process already holds the lock.
     }
     channel.close();
@@ -154,7 +154,7 @@ public record ResultFolder(Path root, UserFiles userFiles, @Nullable Path overla
     }
     try {
       Folders.restrictToOwner(root);
-    } catch (FileSystemException e) {
+    } catch (FileSystemException _) {
       throw new CourseException(root + " can't be closed to other users" + remedy);
     }
   }
@@ -235,7 +235,7 @@ public record ResultFolder(Path root, UserFiles userFiles, @Nullable Path overla
         | IllegalStateException
         | NumberFormatException
         | UnsupportedOperationException
-        | CharacterCodingException e) {
+        | CharacterCodingException _) {
       return Optional.empty();
     }
   }

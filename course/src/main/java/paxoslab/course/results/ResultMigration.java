@@ -41,7 +41,7 @@ final class ResultMigration {
           && report.get("blocks") instanceof JsonObject blocks) {
         blocks
             .asMap()
-            .replaceAll((level, text) ->
+            .replaceAll((_, text) ->
                 new JsonPrimitive(LOCAL_FIELDS.matcher(text.getAsString()).replaceAll("")));
       }
       // Only the failure that was reported is known.

@@ -187,7 +187,7 @@ public final class IdleSettings {
     if (tests.tests().isEmpty()) {
       report(entry, field, setting, "the test " + absence);
     } else if (tests.counted().tests().isEmpty()) {
-      boolean isLeftOut = tests.tests().get(0).standing() == TestPoints.Standing.LEFT_OUT;
+      boolean isLeftOut = tests.tests().getFirst().standing() == TestPoints.Standing.LEFT_OUT;
       report(
           entry, field, setting, isLeftOut ? "leaveOut drops the test" : "no stage has the test");
     }
@@ -203,6 +203,6 @@ public final class IdleSettings {
 
   private void report(Fields fields, String field, String setting, String reason) {
     lineByReason.putIfAbsent(reason, fields.line(field));
-    settingsByReason.computeIfAbsent(reason, key -> new ArrayList<>()).add(setting);
+    settingsByReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add(setting);
   }
 }

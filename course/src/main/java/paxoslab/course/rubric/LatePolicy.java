@@ -142,7 +142,7 @@ public record LatePolicy(
       return Optional.of(new BigDecimal(text))
           .filter(percent -> percent.signum() >= 0 && percent.compareTo(HUNDRED) <= 0)
           .filter(percent -> percent.stripTrailingZeros().scale() <= 6);
-    } catch (NumberFormatException e) {
+    } catch (NumberFormatException _) {
       return Optional.empty();
     }
   }

@@ -93,7 +93,7 @@ record PointsCheck(Fields settings, CourseRubric rubric, LabPoints points) {
     List<TestPoints> resolved = points.only(test -> test.id().equals(id)).tests();
     Integer total = entry.integer("points", 0);
     if (!resolved.isEmpty()) {
-      total = resolved.get(0).points();
+      total = resolved.getFirst().points();
     }
     if (secretPoints != null && total != null && secretPoints > total) {
       entry.reportError(

@@ -111,7 +111,7 @@ public final class ChangesFile {
       return;
     }
     // Nothing is escaped, because this file must read back a cell such as +15.
-    IntPredicate trusted = column -> true;
+    IntPredicate trusted = _ -> true;
     CsvTable csv = new CsvTable().row(table.header(), trusted);
     table.rows().forEach(row -> csv.row(row.cells(), trusted));
     for (PointChange.Row row : added()) {
@@ -132,7 +132,7 @@ public final class ChangesFile {
 
   /** Normalizes a column name. The first column may also be called "submission". */
   private static String normalizeColumn(String column) {
-    return column.strip().toLowerCase(Locale.ROOT).replace("submission", COLUMNS.get(0));
+    return column.strip().toLowerCase(Locale.ROOT).replace("submission", COLUMNS.getFirst());
   }
 
   private static PointChange parseChange(RosterTable table, RosterTable.Row row, String location) {

@@ -134,7 +134,7 @@ public final class CorrectedResults {
                       grade.result().earned(),
                       grade.result().points());
           holds
-              .computeIfAbsent(grade.student(), key -> new ArrayList<>())
+              .computeIfAbsent(grade.student(), _ -> new ArrayList<>())
               .add(new Hold(Hold.Reason.CHANGED_RESULT, detail));
         } else if (newRows.contains(row.key())) {
           confirmed.add(grade.student().person());

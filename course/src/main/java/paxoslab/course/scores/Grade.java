@@ -98,7 +98,7 @@ public record Grade(
   }
 
   private static Grade withJoinedNames(List<Grade> grades) {
-    Grade first = grades.get(0);
+    Grade first = grades.getFirst();
     String names =
         grades.stream().map(grade -> grade.student().name()).collect(Collectors.joining(" and "));
     return first.withStudent(
@@ -197,7 +197,7 @@ public record Grade(
         grades.stream().map(grade -> grade.result().points()).distinct().toList();
     if (points.size() == 1) {
       String median = formatTenths(medianOf(grades, grade -> grade.score().doubleValue()));
-      return Optional.of("%s of %d points".formatted(median, points.get(0)));
+      return Optional.of("%s of %d points".formatted(median, points.getFirst()));
     }
     double percent =
         medianOf(

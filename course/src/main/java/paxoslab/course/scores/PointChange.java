@@ -86,7 +86,7 @@ public record PointChange(BigDecimal points, String reason, String by, boolean i
     Map<Student, List<PointChange>> changes = new LinkedHashMap<>();
     for (Row row : rows) {
       for (Student student : findStudents(row, roster, people, lab)) {
-        changes.computeIfAbsent(student, key -> new ArrayList<>()).add(row.change);
+        changes.computeIfAbsent(student, _ -> new ArrayList<>()).add(row.change);
       }
     }
     return changes;

@@ -52,7 +52,7 @@ public record ScoreComparison(
       return scores.stream()
           .filter(score -> score.belongsTo(grade.student()))
           .findFirst()
-          .or(() -> scores.size() == 1 ? Optional.of(scores.get(0)) : Optional.empty());
+          .or(() -> scores.size() == 1 ? Optional.of(scores.getFirst()) : Optional.empty());
     }
   }
 

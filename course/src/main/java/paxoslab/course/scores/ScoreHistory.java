@@ -275,8 +275,8 @@ public record ScoreHistory(ResultFolder results, List<WrittenScore> previousScor
         scores.stream().filter(score -> isUnclaimed(score, teams)).toList();
     boolean isOnlyCandidate =
         unclaimed.size() == 1
-            && (scores.size() == 1 || !unclaimed.get(0).belongsToSomeoneOtherThan(student));
-    return isOnlyCandidate ? Optional.of(unclaimed.get(0)) : Optional.empty();
+            && (scores.size() == 1 || !unclaimed.getFirst().belongsToSomeoneOtherThan(student));
+    return isOnlyCandidate ? Optional.of(unclaimed.getFirst()) : Optional.empty();
   }
 
   /** True if a previous score matches none of its submission's current authors. */

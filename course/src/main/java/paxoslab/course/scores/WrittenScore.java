@@ -81,7 +81,7 @@ record WrittenScore(
   }
 
   String studentName() {
-    return person.get(0);
+    return person.getFirst();
   }
 
   boolean isOnHold() {

@@ -22,7 +22,7 @@ record Arrival(
   }
 
   DownloadEntry entry() {
-    return entries.get(0);
+    return entries.getFirst();
   }
 
   @Nullable BigInteger uploadNumber() {

@@ -103,7 +103,9 @@ final class AuthorRecorder {
       }
       return authorsOfNewFiles(name, stated);
     }
-    if (isStated && !known.get(0).hasCorrectedAuthors && !hasComeWith(known.get(0), stated)) {
+    if (isStated
+        && !known.getFirst().hasCorrectedAuthors
+        && !hasComeWith(known.getFirst(), stated)) {
       known.forEach(version -> version.statedTeams.add(stated));
       replaceTeam(known, stated);
     } else if (isStated && people.peopleOf(stated).equals(people.peopleOf(authorsOf(known)))) {
@@ -138,7 +140,7 @@ final class AuthorRecorder {
   /** A roster that the staff have corrected is still wrong when it comes with a resubmission. */
   private List<Integer> authorsOfNewFiles(String name, List<Integer> stated) {
     for (List<SubmittedVersion> sameFiles : byFiles(name)) {
-      if (sameFiles.get(0).hasCorrectedAuthors && hasComeWith(sameFiles.get(0), stated)) {
+      if (sameFiles.getFirst().hasCorrectedAuthors && hasComeWith(sameFiles.getFirst(), stated)) {
         noticeIfKept(sameFiles, stated);
         setIndexed(name, authorsOf(sameFiles));
         return authorsOf(sameFiles);
@@ -196,7 +198,7 @@ final class AuthorRecorder {
     if (stated.stream().noneMatch(people::identifiesPerson)) {
       return List.of();
     }
-    String name = upload.get(0).files.name();
+    String name = upload.getFirst().files.name();
     List<Integer> former = authorsOf(upload);
     List<Integer> authors = withAbsentMembers(stated, former);
     List<SubmittedVersion> corrected = new ArrayList<>();
@@ -244,7 +246,9 @@ final class AuthorRecorder {
     if (stated.stream().anyMatch(people::identifiesPerson)
         && !people.peopleOf(withAbsentMembers(stated, authors)).equals(people.peopleOf(authors))) {
       context.notice(
-          RecordingNotice.Kind.AUTHORS_KEPT, known.get(0).files.name(), names(authors, List.of()));
+          RecordingNotice.Kind.AUTHORS_KEPT,
+          known.getFirst().files.name(),
+          names(authors, List.of()));
     }
   }
 

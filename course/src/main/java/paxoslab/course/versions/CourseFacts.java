@@ -102,8 +102,7 @@ public final class CourseFacts {
   public Map<SubmissionId, Set<String>> submissions(String lab) {
     Map<SubmissionId, Set<String>> submissions = new LinkedHashMap<>();
     for (SubmittedVersion version : lab(lab).versions()) {
-      Set<String> resultNames =
-          submissions.computeIfAbsent(version.files, files -> new TreeSet<>());
+      Set<String> resultNames = submissions.computeIfAbsent(version.files, _ -> new TreeSet<>());
       if (version.resultName != null) {
         resultNames.add(version.resultName);
       }
@@ -148,7 +147,7 @@ public final class CourseFacts {
     taken.addAll(existingNames);
     submissions(lab).values().forEach(taken::addAll);
     for (List<SubmittedVersion> versions : lab(lab).versionsByPerson(people).values()) {
-      SubmittedVersion first = versions.get(0);
+      SubmittedVersion first = versions.getFirst();
       if (versions.size() == 1 && first.resultName == null && taken.add(first.files.name())) {
 
         first.resultName = first.files.name();
@@ -217,7 +216,8 @@ public final class CourseFacts {
    */
   private void adoptVersions(String lab, List<SubmittedVersion> sameFiles) {
     sameFiles.forEach(version -> version.resultName = null);
-    List<Integer> authors = people.submissions().authorMentions(lab, sameFiles.get(0).files.name());
+    List<Integer> authors =
+        people.submissions().authorMentions(lab, sameFiles.getFirst().files.name());
     if (!authors.isEmpty()) {
       lab(lab).replaceAuthors(sameFiles, authors, people);
     }

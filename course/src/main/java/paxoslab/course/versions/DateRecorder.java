@@ -162,7 +162,7 @@ final class DateRecorder {
               ? authorsOf(newestUpload(teams.find(row.submission()), zone))
               : List.of(mentions.next());
       students.forEach(student ->
-          rows.computeIfAbsent(people.personOf(student), person -> new ArrayList<>()).add(row));
+          rows.computeIfAbsent(people.personOf(student), _ -> new ArrayList<>()).add(row));
     }
     return rows;
   }
@@ -277,7 +277,7 @@ final class DateRecorder {
       StatedDate time = StatedDate.timeIn(row, zone).orElse(null);
       boolean isRepeated = context.history(roster).ofTimes(List.of(row)) == Novelty.REPEATED;
       if (time != null) {
-        dateUndatedUploads(time, isRepeated ? isNew : version -> true);
+        dateUndatedUploads(time, isRepeated ? isNew : _ -> true);
       } else if (!context.delivery().hasFiles() && !isRepeated) {
         facts.versions().forEach(version -> withdraw(version, Source.STAR_ROW));
       }
@@ -316,7 +316,7 @@ final class DateRecorder {
                 .noneMatch(
                     version -> version.uploadNumber != null && isTimeOfOtherUpload(time, version)))
         .findFirst()
-        .or(() -> times.stream().filter(time -> isDated).findFirst());
+        .or(() -> times.stream().filter(_ -> isDated).findFirst());
   }
 
   private static boolean isFromPlatform(StudentDetails details) {
@@ -347,7 +347,7 @@ final class DateRecorder {
     for (SubmittedVersion version : team) {
       for (Student row : rows.getOrDefault(people.personOf(version.author), List.of())) {
         List<SubmittedVersion> named = teams.find(row.submission());
-        if (named.isEmpty() || named.get(0).files.name().equals(version.files.name())) {
+        if (named.isEmpty() || named.getFirst().files.name().equals(version.files.name())) {
           found.add(row);
         }
       }

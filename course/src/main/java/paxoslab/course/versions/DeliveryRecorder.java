@@ -174,7 +174,7 @@ public final class DeliveryRecorder {
     LabDelivery context = context(lab, List.of(roster));
     new AuthorRecorder(context, unidentified).correct(roster);
     names.requireKnown(roster, lab, unidentified);
-    new DateRecorder(context, /* isNew= */ version -> false).recordWithoutFiles(roster);
+    new DateRecorder(context, /* isNew= */ _ -> false).recordWithoutFiles(roster);
     RosterHistory history = context.history(roster);
     // A platform's new export is news even if its dates are the same.
     if (history.isRepetition() && (history.isRepeatedTable() || !roster.isFromPlatform())) {

@@ -114,9 +114,9 @@ public final class GradeCalculator {
     Map<String, Set<Integer>> nameHolders = new HashMap<>();
     for (SubmittedVersion version : facts.lab(lab).versions()) {
       int person = people.personOf(version.author);
-      authors.computeIfAbsent(version.files, files -> new HashSet<>()).add(person);
+      authors.computeIfAbsent(version.files, _ -> new HashSet<>()).add(person);
       if (version.resultName != null) {
-        nameHolders.computeIfAbsent(version.resultName, name -> new HashSet<>()).add(person);
+        nameHolders.computeIfAbsent(version.resultName, _ -> new HashSet<>()).add(person);
       }
     }
     choices
@@ -133,7 +133,7 @@ public final class GradeCalculator {
                         .containsAll(nameHolders.getOrDefault(name, Set.of()));
             taken.add(
                 resultNames.computeIfAbsent(
-                    files, key -> unusedName(files, choice, taken, isOwnName)));
+                    files, _ -> unusedName(files, choice, taken, isOwnName)));
           }
         });
   }
@@ -259,7 +259,8 @@ public final class GradeCalculator {
     List<VersionDecision> decisions = new ArrayList<>();
     choices.forEach((person, choice) -> {
       Student student = people.student(person);
-      String countingName = choice.counting.isEmpty() ? null : resultName(choice.counting.get(0));
+      String countingName =
+          choice.counting.isEmpty() ? null : resultName(choice.counting.getFirst());
       choice.verdicts.forEach((version, verdict) -> {
         boolean hasResult =
             verdict == VersionVerdict.COUNTS

@@ -78,7 +78,7 @@ public record InspectedSubmission(
       inspected.add(of(submission, contained, hasSolution, whyUnclear));
     }
     Set<String> intendedLabs =
-        labsWithSolutions.isEmpty() ? Set.of(labs.get(0).name()) : labsWithSolutions;
+        labsWithSolutions.isEmpty() ? Set.of(labs.getFirst().name()) : labsWithSolutions;
     inspected.forEach(submission -> submission.labs.retainAll(intendedLabs));
     return inspected;
   }

@@ -59,7 +59,7 @@ record LabFacts(
             ofSubmission.stream()
                 .filter(SubmittedVersion::isActive)
                 .findFirst()
-                .orElse(ofSubmission.get(0));
+                .orElse(ofSubmission.getFirst());
         SubmittedVersion copy = first.copyFor(author);
         versions.add(versions.indexOf(first), copy);
         ofAuthors.add(copy);

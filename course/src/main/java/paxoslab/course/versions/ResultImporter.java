@@ -237,7 +237,7 @@ public final class ResultImporter {
     if (matching.stream().anyMatch(SubmittedVersion::wasCounting)) {
       return;
     }
-    wantedDigests.computeIfAbsent(person, key -> new HashSet<>()).add(files.digest());
+    wantedDigests.computeIfAbsent(person, _ -> new HashSet<>()).add(files.digest());
 
     List<SubmittedVersion> toActivate =
         matching.isEmpty() ? List.of(importVersion(person, resultName, files)) : matching;
@@ -279,7 +279,7 @@ public final class ResultImporter {
   private Optional<Student> lastRowOf(int person, List<Student> rows) {
     return rows.stream()
         .filter(row -> people.findPerson(row) == person)
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   /**

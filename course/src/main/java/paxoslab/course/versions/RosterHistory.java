@@ -46,7 +46,7 @@ final class RosterHistory {
     this.reading = reading;
     Map<List<Object>, Set<String>> teams = new HashMap<>();
     for (RosterEntry row : asWritten.rows()) {
-      teams.computeIfAbsent(teamOf(row), team -> new TreeSet<>()).add(subjectOf(row));
+      teams.computeIfAbsent(teamOf(row), _ -> new TreeSet<>()).add(subjectOf(row));
     }
     Iterator<Integer> mentions = people.addTable(resolved).iterator();
     for (int i = 0; i < resolved.rows().size(); i++) {

@@ -74,13 +74,13 @@ final class RowNames {
       // Such a row can change authors, so a name that is merely similar doesn't suffice.
       List<SubmittedVersion> team =
           groups.contains(row.submission()) ? teams.find(row.submission()) : List.of();
-      return team.isEmpty() ? row : row.withSubmission(team.get(0).files.name());
+      return team.isEmpty() ? row : row.withSubmission(team.getFirst().files.name());
     }
 
     Set<Integer> students = people.findByNameOrId(row.name());
     List<SubmittedVersion> team = teams.find(row.name());
     if (students.isEmpty()) {
-      boolean isTeam = !team.isEmpty() && !unidentified.contains(team.get(0).author);
+      boolean isTeam = !team.isEmpty() && !unidentified.contains(team.getFirst().author);
       return isTeam || row.name().equals(DateRecorder.STAR) ? row.withSubmission(row.name()) : row;
     }
     if (teams.findExactly(row.name()).stream()

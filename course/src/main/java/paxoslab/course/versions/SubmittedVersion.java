@@ -165,7 +165,7 @@ final class SubmittedVersion {
   /** The newest of these versions that is active. */
   static Optional<SubmittedVersion> newest(List<SubmittedVersion> versions, CourseZone zone) {
     List<SubmittedVersion> active = versions.stream().filter(SubmittedVersion::isActive).toList();
-    return oldestFirst(active, zone).stream().reduce((older, newer) -> newer);
+    return oldestFirst(active, zone).stream().reduce((_, newer) -> newer);
   }
 
   /** Those of the versions that have the upload of the {@link #newest}. */

@@ -45,7 +45,7 @@ final class TeamNames {
   private static void add(
       Map<String, List<SubmittedVersion>> index, String text, SubmittedVersion version) {
     if (!text.isEmpty()) {
-      index.computeIfAbsent(text, key -> new ArrayList<>()).add(version);
+      index.computeIfAbsent(text, _ -> new ArrayList<>()).add(version);
     }
   }
 
@@ -74,14 +74,14 @@ final class TeamNames {
     Map<String, Set<Integer>> authorsByName = new HashMap<>();
     for (SubmittedVersion version : found) {
       authorsByName
-          .computeIfAbsent(version.files.name(), name -> new HashSet<>())
+          .computeIfAbsent(version.files.name(), _ -> new HashSet<>())
           .add(people.personOf(version.author));
     }
     boolean isOneTeam =
         authorsByName.size() == 1
             || (Set.copyOf(authorsByName.values()).size() == 1
                 && found.stream().allMatch(version -> version.uploadNumber != null));
-    String newest = found.get(found.size() - 1).files.name();
+    String newest = found.getLast().files.name();
     return isOneTeam
         ? found.stream().filter(version -> version.files.name().equals(newest)).toList()
         : List.of();

@@ -51,7 +51,8 @@ final class VersionChoice {
     Set<String> names = new TreeSet<>();
     for (SubmittedVersion version : newestFirst) {
       if (counting.isEmpty()
-          || (areRivals(counting.get(0), version, facts, lab) && names.add(version.files.name()))) {
+          || (areRivals(counting.getFirst(), version, facts, lab)
+              && names.add(version.files.name()))) {
         if (hasResult.test(version)) {
           verdicts.put(version, VersionVerdict.COUNTS);
           counting.add(version);
@@ -67,7 +68,7 @@ final class VersionChoice {
       holds.add(new Hold(Reason.SEVERAL_VERSIONS, String.join(" or ", names)));
     } else if (!newestFirst.isEmpty()) {
       for (SubmittedVersion later :
-          versions.subList(versions.indexOf(newestFirst.get(0)) + 1, versions.size())) {
+          versions.subList(versions.indexOf(newestFirst.getFirst()) + 1, versions.size())) {
         if (verdicts.get(later) == VersionVerdict.REPLACED && !later.isExempt) {
           holds.add(
               new Hold(Reason.SEVERAL_VERSIONS, later.files.name() + " came last, but is older"));

@@ -58,7 +58,7 @@ final class VersionRecorder {
       List<SubmittedVersion> versions = new ArrayList<>();
       for (int author : team.getValue()) {
         List<SubmittedVersion> ofStudent =
-            byPerson.computeIfAbsent(people.personOf(author), person -> new ArrayList<>());
+            byPerson.computeIfAbsent(people.personOf(author), _ -> new ArrayList<>());
         versions.add(record(team.getKey(), author, ofStudent));
       }
       arrived.put(team.getKey(), versions);
@@ -172,7 +172,7 @@ final class VersionRecorder {
           .filter(earlier ->
               earlier.uploadNumber != null && earlier.uploadNumber.equals(arrival.uploadNumber()))
           .filter(earlier -> earlier.upload().digest().equals(version.upload().digest()))
-          .reduce((earlier, later) -> later)
+          .reduce((_, later) -> later)
           .ifPresent(renamed -> {
             version.firstSeen = renamed.firstSeen;
             version.times.addAll(renamed.times);

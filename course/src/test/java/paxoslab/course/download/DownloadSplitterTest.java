@@ -73,9 +73,8 @@ class DownloadSplitterTest {
     }
     Path zip = Files.write(dir.resolve("download.zip"), zip(files));
     DownloadSplitter unpacked =
-        DownloadSplitter.recognize(folder, UTC, List.of(), uploader -> 0).orElseThrow();
-    DownloadSplitter packed =
-        DownloadSplitter.recognize(zip, UTC, List.of(), uploader -> 0).orElseThrow();
+        DownloadSplitter.recognize(folder, UTC, List.of(), _ -> 0).orElseThrow();
+    DownloadSplitter packed = DownloadSplitter.recognize(zip, UTC, List.of(), _ -> 0).orElseThrow();
     assertThat(packed.summary()).isEqualTo(unpacked.summary());
     assertThat(packed.students()).isEqualTo(unpacked.students());
     assertThat(packed.ignoredEntries).isEqualTo(unpacked.ignoredEntries);
@@ -133,7 +132,7 @@ class DownloadSplitterTest {
     assertThat(sources(moodle))
         .containsEntry("Jane Doe_102", List.of("Helper.java", "PaxosPeer.java"))
         .containsEntry("Zo\u00eb D\u00f6_103", List.of("PaxosPeer.java"));
-    assertThat(moodle.students().get(0))
+    assertThat(moodle.students().getFirst())
         .isEqualTo(
             new DownloadEntry(
                 "Jane Doe_102", "Jane Doe", "", "?102", "", "", null, "", DateNotes.NONE));
@@ -214,7 +213,8 @@ class DownloadSplitterTest {
 
     assertThat(delivery().summary())
         .isEqualTo("Canvas download: 3 submissions, 1 without a file (leekim_12350)");
-    assertThat(sources(delivery()).get("smithann_12349").get(0)).startsWith("no PaxosPeer.java");
+    assertThat(sources(delivery()).get("smithann_12349").getFirst())
+        .startsWith("no PaxosPeer.java");
     for (String name : List.of("smithann_12349", "leekim_12350")) {
       Path place = Files.createDirectories(dir.resolve("handed-in").resolve(name));
       Files.writeString(place.resolve("PaxosPeer.java"), PEER);
@@ -248,8 +248,7 @@ class DownloadSplitterTest {
     delivery();
     Path link = Files.createSymbolicLink(dir.resolve("latest"), dir.resolve("download"));
 
-    assertThat(
-            sources(DownloadSplitter.recognize(link, UTC, List.of(), uploader -> 0).orElseThrow()))
+    assertThat(sources(DownloadSplitter.recognize(link, UTC, List.of(), _ -> 0).orElseThrow()))
         .isEqualTo(Map.of("Jane Doe_102", List.of("PaxosPeer.java")));
   }
 
@@ -328,7 +327,7 @@ class DownloadSplitterTest {
         new CanvasNames(
             download, uploader -> !knownId.isEmpty() && uploader.id().equals(knownId) ? 1 : 0);
 
-    DownloadEntry uploader = canvas.parse(download.get(0)).orElseThrow().student();
+    DownloadEntry uploader = canvas.parse(download.getFirst()).orElseThrow().student();
 
     assertThat(uploader.submission()).isEqualTo(submission);
     assertThat(uploader.replyTo()).isEqualTo(submission + "_9001");
@@ -460,8 +459,7 @@ class DownloadSplitterTest {
     put("all/readme.txt", "Hi");
     Path zip = Files.write(dir.resolve("all.zip"), zip(files));
 
-    DownloadSplitter all =
-        DownloadSplitter.recognize(zip, UTC, List.of(), uploader -> 0).orElseThrow();
+    DownloadSplitter all = DownloadSplitter.recognize(zip, UTC, List.of(), _ -> 0).orElseThrow();
 
     assertThat(all.summary()).endsWith(": 4 submissions");
     assertThat(all.ignoredEntries).containsExactly("readme.txt");
@@ -560,7 +558,7 @@ class DownloadSplitterTest {
 
     DownloadSplitter zip =
         DownloadSplitter.recognize(
-                Files.write(dir.resolve("all.zip"), zip(files)), UTC, List.of(), uploader -> 0)
+                Files.write(dir.resolve("all.zip"), zip(files)), UTC, List.of(), _ -> 0)
             .orElseThrow();
 
     assertThat(zip.summary()).isEqualTo("zip: 2 submissions");
@@ -604,8 +602,7 @@ class DownloadSplitterTest {
     for (String name : List.of("ada", "bob_12_repo")) {
       Files.createDirectories(dir.resolve("in").resolve(name));
     }
-    assertThat(DownloadSplitter.recognize(dir.resolve("in"), UTC, List.of(), uploader -> 0))
-        .isEmpty();
+    assertThat(DownloadSplitter.recognize(dir.resolve("in"), UTC, List.of(), _ -> 0)).isEmpty();
   }
 
   @Test
@@ -614,7 +611,7 @@ class DownloadSplitterTest {
     put("a:b_2_assignsubmission_file/PaxosPeer.java", PEER);
     DownloadSplitter zip =
         DownloadSplitter.recognize(
-                Files.write(dir.resolve("all.zip"), zip(files)), UTC, List.of(), uploader -> 0)
+                Files.write(dir.resolve("all.zip"), zip(files)), UTC, List.of(), _ -> 0)
             .orElseThrow();
 
     unpack(zip);
@@ -633,7 +630,7 @@ class DownloadSplitterTest {
     HandedInFolder handedIn = new HandedInFolder(new ResultFolder(dir));
     List<Path> paths =
         download.unpack(handedIn).stream()
-            .map(path -> handedIn.committedPath(Submissions.fromPaths(List.of(path)).get(0)))
+            .map(path -> handedIn.committedPath(Submissions.fromPaths(List.of(path)).getFirst()))
             .toList();
     handedIn.commit(notes::add);
     return paths;

@@ -27,11 +27,7 @@ class SubmissionFolderDetectorTest {
   private List<Path> submissions() throws IOException {
     ResultFolder results = new ResultFolder(Path.of("unused"));
     return Submissions.findIn(
-            folder,
-            new HandedInFolder(results),
-            CourseZone.MACHINE_DEFAULT,
-            MAIN_CLASSES,
-            uploader -> 0)
+            folder, new HandedInFolder(results), CourseZone.MACHINE_DEFAULT, MAIN_CLASSES, _ -> 0)
         .paths();
   }
 

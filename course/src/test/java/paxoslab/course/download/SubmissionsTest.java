@@ -105,11 +105,7 @@ class SubmissionsTest {
 
     assertThatThrownBy(() ->
             Submissions.findIn(
-                folder,
-                new HandedInFolder(RESULTS),
-                CourseZone.MACHINE_DEFAULT,
-                List.of(),
-                uploader -> 0))
+                folder, new HandedInFolder(RESULTS), CourseZone.MACHINE_DEFAULT, List.of(), _ -> 0))
         .hasMessage(
             folder
                 + " has PaxosPeer.java in it, so it is one submission, not a directory of them;"
@@ -127,7 +123,7 @@ class SubmissionsTest {
                     new HandedInFolder(RESULTS),
                     CourseZone.MACHINE_DEFAULT,
                     List.of(),
-                    uploader -> 0)
+                    _ -> 0)
                 .paths())
         .containsExactly(folder.resolve("ada.zip"));
   }
@@ -180,24 +176,20 @@ class SubmissionsTest {
 
     Submissions.requireSeparateFolders(in.resolve("handed-in/ada.zip"), in);
 
-    Submission ada = Submissions.fromPaths(List.of(file("ada.zip"))).get(0);
+    Submission ada = Submissions.fromPaths(List.of(file("ada.zip"))).getFirst();
     GradeResult result = HandedIn.job(null).notRun(ada, GradeResult.Status.REFUSED, "empty");
     ResultFolder.write(in.resolve("submissions/ada/result.json"), result);
     ResultFolder out = new ResultFolder(folder.resolve("out"));
     assertThat(
             Submissions.findIn(
-                    in,
-                    new HandedInFolder(out),
-                    CourseZone.MACHINE_DEFAULT,
-                    List.of(),
-                    uploader -> 0)
+                    in, new HandedInFolder(out), CourseZone.MACHINE_DEFAULT, List.of(), _ -> 0)
                 .paths())
         .as("a student's folder of that name")
         .containsExactly(in.resolve("submissions"));
     new ResultFolder(in).lock().close();
     assertThatThrownBy(() ->
             Submissions.findIn(
-                in, new HandedInFolder(out), CourseZone.MACHINE_DEFAULT, List.of(), uploader -> 0))
+                in, new HandedInFolder(out), CourseZone.MACHINE_DEFAULT, List.of(), _ -> 0))
         .hasMessageEndingWith(
             "in holds the results of a grading, not submissions; name the submissions themselves");
   }

@@ -27,12 +27,12 @@ public final class EndedProcess extends Process {
   }
 
   EndedProcess(int status, String errors) {
-    this(status, errors, 0, input -> {});
+    this(status, errors, 0, _ -> {});
   }
 
   /** A process that keeps running. The action runs when a thread starts to wait for it. */
   static EndedProcess endless(Runnable whileWaitedFor) {
-    return new EndedProcess(137, "", 1, input -> whileWaitedFor.run());
+    return new EndedProcess(137, "", 1, _ -> whileWaitedFor.run());
   }
 
   /**

@@ -163,7 +163,7 @@ class FailureFilesTest {
         .containsExactly("A01 A02 A03", "B01 B02 B03 B04", "B05");
     Path here = Path.of("").toAbsolutePath();
     String report =
-        new Report(Palette.PLAIN, new RunAgain(here, here, "skeleton"), lesson -> Optional.empty())
+        new Report(Palette.PLAIN, new RunAgain(here, here, "skeleton"), _ -> Optional.empty())
             .everything(new Grading("skeleton", "abc", results));
     assertThat(report.replaceAll("\\s+", " "))
         .containsSubsequence(

@@ -74,7 +74,7 @@ class GradingRoundTest {
 
   /** A worker that writes a result and exits successfully. */
   private WorkerLauncher diligent(GradingSettings what) {
-    return (submission, out, slot) -> {
+    return (submission, out, _) -> {
       ResultFolder.write(out, what.notRun(submission, Status.REFUSED, "empty"));
       return new EndedProcess(0, "");
     };
@@ -122,7 +122,7 @@ class GradingRoundTest {
   @Test
   void differentTestsAreNotReportedAsADifferentRubric() {
     GradingSettings fewer = HandedIn.job("lab 2", job.lessons().subList(0, 1), null, 600, null);
-    Submission ada = submissions.get(0);
+    Submission ada = submissions.getFirst();
 
     assertThat(job.inputs(ada).differencesTo(fewer.inputs(ada)))
         .containsExactly("another version of Paxos Lab", "other tests");
@@ -142,7 +142,7 @@ class GradingRoundTest {
     grade(job, diligent(job));
     Path note =
         Files.writeString(results.folderOf("ada").resolve("B05-1.jsonl.gz.notes.json"), "ask!");
-    GradingRound stopped = round(job, (submission, out, slot) -> new EndedProcess(130, ""));
+    GradingRound stopped = round(job, (_, _, _) -> new EndedProcess(130, ""));
     assertThat(stopped.grade(submissions, 1)).isFalse();
     assertThat(results.readAll()).hasSize(3);
 
@@ -157,7 +157,7 @@ class GradingRoundTest {
     GradingRound rest = round(other, diligent(other));
     rest.grade(submissions.subList(1, 3), 1);
 
-    ResultFolder earlier = results.earlier().recent().get(0);
+    ResultFolder earlier = results.earlier().recent().getFirst();
     assertThat(earlier.readAll()).as("of both rounds").hasSize(3);
     assertThat(earlier.folderOf("ada").resolve(note.getFileName())).hasContent("ask!");
     assertThat(results.root()).isDirectoryNotContaining("glob:**.work");
@@ -165,7 +165,7 @@ class GradingRoundTest {
 
   @Test
   void workerWithoutAResultIsRecordedAsCrashedWithItsOutputAndRetried() throws Exception {
-    boolean all = grade(job, (submission, out, slot) -> new EndedProcess(2, "lab: out of memory"));
+    boolean all = grade(job, (_, _, _) -> new EndedProcess(2, "lab: out of memory"));
 
     assertThat(all).isTrue();
     GradeResult result = results.read("ada").orElseThrow();
@@ -178,7 +178,7 @@ class GradingRoundTest {
 
   /** A result in which only the first tests have run, and passed. */
   private GradeResult passed(int tests) {
-    GradeResult none = job.notRun(submissions.get(0), Status.OUT_OF_TIME, "so far");
+    GradeResult none = job.notRun(submissions.getFirst(), Status.OUT_OF_TIME, "so far");
     List<PartResult> parts = new ArrayList<>(none.parts());
     for (int i = 0; i < tests; i++) {
       parts.set(i, parts.get(i).with(parts.get(i).points(), parts.get(i).points(), null));
@@ -189,7 +189,7 @@ class GradingRoundTest {
   /** Grades with a worker that gets this far on each base, and then never ends. */
   private GradeResult killedAfter(int... tests) throws Exception {
     WorkerLauncher launcher =
-        (submission, out, slot) -> {
+        (_, out, _) -> {
           GradingAttempts attempts = new GradingAttempts(job, out);
           for (int i = 0; i < tests.length; i++) {
             Path files = Files.createDirectories(i == 0 ? attempts.first() : attempts.second());
@@ -228,8 +228,7 @@ class GradingRoundTest {
   @Test
   void machineOnWhichNoPeerCanRunEndsTheGradingWithoutAResult() {
     WorkerLauncher launcher =
-        (submission, out, slot) ->
-            new EndedProcess(WorkerLauncher.CANNOT_RUN_PEERS, "warning\nthere is no java");
+        (_, _, _) -> new EndedProcess(WorkerLauncher.CANNOT_RUN_PEERS, "warning\nthere is no java");
 
     assertThatThrownBy(() -> grade(job, launcher))
         .isInstanceOf(CourseException.class)
@@ -243,7 +242,7 @@ class GradingRoundTest {
   @Test
   void submissionThatDisappearsIsReportedAsMissing() {
     WorkerLauncher launcher =
-        (submission, out, slot) -> {
+        (submission, _, _) -> {
           if (submission.name().equals("ada")) {
             Files.delete(submission.path());
           }
@@ -257,7 +256,7 @@ class GradingRoundTest {
 
   @Test
   void interruptedWorkerStopsTheRoundAndLeavesNoResult() throws Exception {
-    boolean all = grade(job, (submission, out, slot) -> new EndedProcess(130, ""));
+    boolean all = grade(job, (_, _, _) -> new EndedProcess(130, ""));
 
     assertThat(all).isFalse();
     assertThat(ended).isEmpty();
@@ -271,7 +270,7 @@ class GradingRoundTest {
     round[0] =
         round(
             job,
-            (submission, out, slot) -> {
+            (_, _, _) -> {
               EndedProcess process = EndedProcess.endless(() -> round[0].stop());
               endless.add(process);
               return process;
@@ -325,7 +324,7 @@ class GradingRoundTest {
     WorkerLauncher launcher =
         (submission, out, slot) -> {
           diligent(job).start(submission, out, slot);
-          return EndedProcess.endless(() -> stopping.get(0).stop());
+          return EndedProcess.endless(() -> stopping.getFirst().stop());
         };
     GradingRound round = round(job, launcher);
     stopping.add(round);

@@ -62,9 +62,9 @@ class HostileMessagesTest {
     result =
         new SubmissionGrader(job, compiler, ChildLimits.DEFAULT, System::nanoTime)
             .grade(
-                Submissions.fromPaths(List.of(submission)).get(0),
+                Submissions.fromPaths(List.of(submission)).getFirst(),
                 Files.createDirectory(folder.resolve("results")),
-                (label, index, of) -> {});
+                (_, _, _) -> {});
   }
 
   @Test

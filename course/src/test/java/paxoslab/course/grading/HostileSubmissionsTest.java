@@ -53,7 +53,7 @@ import paxoslab.solution.bytecode.Refusal;
 class HostileSubmissionsTest {
   private static final Path ROOT = ProjectRoot.ofProcess();
   private static final Path ATTACKS = ROOT.resolve("course/src/test/hostile");
-  private static final LessonMethod LESSON = GradedSuite.lessons().get(0);
+  private static final LessonMethod LESSON = GradedSuite.lessons().getFirst();
   private static final GradingSettings JOB =
       HandedIn.job("lab 1", List.of(LESSON), null, 600, null);
 
@@ -140,9 +140,9 @@ class HostileSubmissionsTest {
 
   private GradeResult grade(Path path, ChildLimits limits) throws IOException {
     Path out = Files.createDirectories(folder.resolve("results").resolve(path.getFileName()));
-    Submission submission = Submissions.fromPaths(List.of(path)).get(0);
+    Submission submission = Submissions.fromPaths(List.of(path)).getFirst();
     return new SubmissionGrader(JOB, new ChildCompiler(jail, limits), limits, System::nanoTime)
-        .grade(submission, out, (label, index, of) -> {});
+        .grade(submission, out, (_, _, _) -> {});
   }
 
   @ParameterizedTest(name = "{0}")
@@ -175,7 +175,7 @@ class HostileSubmissionsTest {
       return;
     }
     assertThat(result.status()).isEqualTo(Status.GRADED);
-    PartFailure failure = result.parts().get(0).failure();
+    PartFailure failure = result.parts().getFirst().failure();
     assertThat(failure.rule()).as(failure.text()).isEqualTo(attack.head.get("rule"));
     assertThat(failure.text()).contains(attack.head.get("says")).isNotBlank().doesNotContain("\n");
     assertThat(ProcessHandle.current().descendants().filter(ProcessHandle::isAlive).toList())
@@ -302,7 +302,7 @@ class HostileSubmissionsTest {
 
     assertThat(result.leftOut()).hasSize(5);
     assertThat(result.earned()).isZero();
-    assertThat(result.parts().get(0).failure().rule()).isEqualTo("decides-after-heal");
+    assertThat(result.parts().getFirst().failure().rule()).isEqualTo("decides-after-heal");
   }
 
   @Tag("ci") // HostilePeersTest plays a lesson after each attack in each build.

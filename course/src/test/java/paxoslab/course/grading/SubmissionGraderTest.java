@@ -54,7 +54,7 @@ class SubmissionGraderTest {
     correct =
         new SubmissionGrader(HandedIn.job("hush"), compiler(), ChildLimits.DEFAULT, () -> 0)
             .grade(
-                Submissions.fromPaths(List.of(HandedIn.correct(shared, "ada"))).get(0),
+                Submissions.fromPaths(List.of(HandedIn.correct(shared, "ada"))).getFirst(),
                 shared,
                 (label, index, of) -> PROGRESS.add(label + " " + index + "/" + of));
     // The shortest test that shows this bug: a failing run is shrunk through the child process.
@@ -73,9 +73,9 @@ class SubmissionGraderTest {
 
   private static GradeResult grade(GradingSettings job, Path path, Path into, LongSupplier nanos)
       throws IOException {
-    Submission submission = Submissions.fromPaths(List.of(path)).get(0);
+    Submission submission = Submissions.fromPaths(List.of(path)).getFirst();
     return new SubmissionGrader(job, compiler(), ChildLimits.DEFAULT, nanos)
-        .grade(submission, into, (label, index, of) -> {});
+        .grade(submission, into, (_, _, _) -> {});
   }
 
   private static ChildCompiler compiler() {
@@ -109,10 +109,11 @@ class SubmissionGraderTest {
     List<LessonMethod> measured =
         GradedSuite.lessons().stream().filter(l -> l.id().matches("G0[12]")).toList();
     GradingSettings job = HandedIn.job("lab 1", measured, null, 600, null);
-    Submission submission = Submissions.fromPaths(List.of(HandedIn.correct(folder, "ada"))).get(0);
+    Submission submission =
+        Submissions.fromPaths(List.of(HandedIn.correct(folder, "ada"))).getFirst();
     GradeResult result =
         new SubmissionGrader(job, compiler(), ChildLimits.DEFAULT, () -> 0)
-            .grade(submission, folder, (label, index, of) -> {});
+            .grade(submission, folder, (_, _, _) -> {});
     assertThat(result.leaderboard())
         .extracting(GradeResult.Measure::name)
         .containsExactly(Leaderboard.CALLS, Leaderboard.LATENCY);
@@ -275,9 +276,9 @@ class SubmissionGraderTest {
   @Test
   void finishedTestsSurviveAWorkerThatDiesInTheNextOne() throws IOException {
     GradingSettings job = HandedIn.job(null);
-    Submission ada = Submissions.fromPaths(List.of(HandedIn.correct(folder, "ada"))).get(0);
+    Submission ada = Submissions.fromPaths(List.of(HandedIn.correct(folder, "ada"))).getFirst();
     GradingAttempts attempts = new GradingAttempts(job, folder.resolve("result.json"));
-    SubmissionGrader.Progress dies = (label, index, of) -> assertThat(label).isEqualTo("A01");
+    SubmissionGrader.Progress dies = (label, _, _) -> assertThat(label).isEqualTo("A01");
     SubmissionGrader grader = new SubmissionGrader(job, compiler(), ChildLimits.DEFAULT, () -> 0);
     Path files = Files.createDirectories(attempts.first());
     assertThatThrownBy(() -> grader.grade(ada, files, dies)).hasMessageContaining("B05");

@@ -94,13 +94,13 @@ public final class Verdicts {
     Matcher points =
         Pattern.compile("points_" + lab + "_(\\d+)")
             .matcher(String.join("\n", sources.files().values()));
-    LessonMethod lesson = job.lessons().get(0);
+    LessonMethod lesson = job.lessons().getFirst();
     PartResult part =
         new PartResult(
             lesson.id(),
             lesson.title(),
             lesson.topic(),
-            job.parts().get(0).seedKind(),
+            job.parts().getFirst().seedKind(),
             1000,
             points.find() ? Integer.parseInt(points.group(1)) : 0,
             true,

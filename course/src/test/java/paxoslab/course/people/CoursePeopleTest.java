@@ -38,7 +38,7 @@ class CoursePeopleTest {
 
   @Test
   void changedAddressAndThenAChangedNameAreOnePerson() {
-    int lena = table(row("Lena Fischer", "fischer@u", "3026")).get(0);
+    int lena = table(row("Lena Fischer", "fischer@u", "3026")).getFirst();
     table(row("Lena Fischer", "fischer@u", "3126"));
     table(row("Lena Meier", "fischer@u", "3226"));
     table(row("Lena Meier", "meier@u", "3226"));

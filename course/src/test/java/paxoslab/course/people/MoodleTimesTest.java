@@ -22,8 +22,7 @@ class MoodleTimesTest {
 
   private static Worksheet sheet(String text) {
     byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-    return Worksheet.recognize(RosterTable.read("worksheet.csv", bytes, name -> false))
-        .orElseThrow();
+    return Worksheet.recognize(RosterTable.read("worksheet.csv", bytes, _ -> false)).orElseThrow();
   }
 
   private static List<Student> students(String text) {
@@ -179,7 +178,7 @@ class MoodleTimesTest {
         "ok|10.10.2026 12:00"
       })
   void unreadableDueDateIsReported(String row) {
-    Student student = rows(row).get(0);
+    Student student = rows(row).getFirst();
 
     assertThat(student.due()).isNull();
     assertThat(student.dateNotes().unreadableDue()).startsWith("worksheet.csv:2");

@@ -22,7 +22,7 @@ class RosterCellsTest {
   }
 
   private RosterEntry first(String text) throws IOException {
-    return RosterFile.read(file(text), List.of(), CourseZone.MACHINE_DEFAULT).rows().get(0);
+    return RosterFile.read(file(text), List.of(), CourseZone.MACHINE_DEFAULT).rows().getFirst();
   }
 
   @ParameterizedTest

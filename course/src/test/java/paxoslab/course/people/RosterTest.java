@@ -128,7 +128,7 @@ public class RosterTest {
                 + "2026-10-02T01:00:00+02:00,2026-10-03T00:00:00Z,4\r\n",
             "ada");
 
-    assertThat(roster.students("ada").get(0))
+    assertThat(roster.students("ada").getFirst())
         .isEqualTo(
             new Student(
                 "ada",
@@ -156,7 +156,7 @@ public class RosterTest {
     RosterFile names = table("name,section\nAda,B\nMax,B\n");
     Roster kept = deliver(facts, names, team);
     assertThat(kept.students("team")).extracting(Student::name).containsExactly("Ada", "Max");
-    assertThat(kept.students("team").get(0).lateDays()).isEqualTo(2);
+    assertThat(kept.students("team").getFirst().lateDays()).isEqualTo(2);
   }
 
   private RosterFile table(String text) throws IOException {
@@ -173,7 +173,8 @@ public class RosterTest {
 
   @Test
   void unlistedStudentIsNamedAfterTheSubmission() throws IOException {
-    Student nobody = read("roster.csv", "submission\nada\n", "ada", "bob").students("bob").get(0);
+    Student nobody =
+        read("roster.csv", "submission\nada\n", "ada", "bob").students("bob").getFirst();
 
     assertThat(nobody.name()).isEqualTo("bob");
     assertThat(nobody.submitted()).isNull();
@@ -222,7 +223,7 @@ public class RosterTest {
   void submissionThatMatchesTwoNamesakesIsAssignedToNeither() throws IOException {
     Roster roster = read("r.csv", "name,id\nJane Doe,1\nJane Doe,2\n", "Jane Doe");
 
-    assertThat(roster.students("Jane Doe").get(0).holds())
+    assertThat(roster.students("Jane Doe").getFirst().holds())
         .extracting(Hold::detail)
         .containsExactly("may be Jane Doe (1) or Jane Doe (2)");
     assertThat(roster.students()).noneMatch(student -> student.holds().isEmpty());
@@ -308,7 +309,8 @@ public class RosterTest {
   @Test
   void rowThatFitsTwoSubmissionsGetsNeither() throws IOException {
     assertThat(read("r.csv", "name,login\nJane,jdoe\n", "a-jdoe", "b-jdoe").students())
-        .extracting(Student::name, Student::submission, student -> student.holds().get(0).detail())
+        .extracting(
+            Student::name, Student::submission, student -> student.holds().getFirst().detail())
         .containsExactly(
             tuple("Jane", "", "may be a-jdoe or b-jdoe"),
             tuple("a-jdoe", "a-jdoe", "may be Jane (jdoe)"),
@@ -331,7 +333,7 @@ public class RosterTest {
         """;
 
     Student student =
-        read("submission_metadata.json", metadata, "submission").students("submission").get(0);
+        read("submission_metadata.json", metadata, "submission").students("submission").getFirst();
 
     assertThat(student.name()).isEqualTo("Student User");
     assertThat(student.email()).isEqualTo("student@example.com");
@@ -378,7 +380,7 @@ public class RosterTest {
     String rows =
         "submission,name,id,submitted\nv2,Ann,7,2026-10-09T10:00:00Z\nv1,Ann,7,2026-10-01T10:00:00Z\n";
 
-    assertThat(read("r.csv", rows, "v1").students("v1").get(0).submitted())
+    assertThat(read("r.csv", rows, "v1").students("v1").getFirst().submitted())
         .isEqualTo("2026-10-01T10:00:00Z");
   }
 

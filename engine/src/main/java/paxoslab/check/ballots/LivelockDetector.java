@@ -52,7 +52,7 @@ public final class LivelockDetector {
       return false;
     }
     int proposer = handling.send.from();
-    Tally tally = tallies.computeIfAbsent(List.of(handling.seq(), proposer), key -> new Tally());
+    Tally tally = tallies.computeIfAbsent(List.of(handling.seq(), proposer), _ -> new Tally());
     if (!reachesMajority.test(proposer)) {
       return false;
     }

@@ -35,7 +35,7 @@ public final class RoundFloodDetector {
       return false;
     }
     RoundCount count =
-        counts.computeIfAbsent(List.of(prepare.seq(), send.from()), key -> new RoundCount());
+        counts.computeIfAbsent(List.of(prepare.seq(), send.from()), _ -> new RoundCount());
     if (prepare.n() <= count.ballot) {
       return false;
     }

@@ -116,7 +116,7 @@ public final class Causality extends Monitor {
   }
 
   private CausalPast pastOf(int seq) {
-    return instances.computeIfAbsent(seq, s -> new CausalPast(book.nodes()));
+    return instances.computeIfAbsent(seq, _ -> new CausalPast(book.nodes()));
   }
 
   private void onSend(Send send) {

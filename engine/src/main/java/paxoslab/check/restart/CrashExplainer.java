@@ -108,7 +108,7 @@ public final class CrashExplainer {
     // which shows where a ballot came from.
     return messages.stream()
         .filter(Reply.class::isInstance)
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .or(() -> messages.stream().filter(send -> send.peer() == finding.peer()).findFirst());
   }
 
@@ -188,7 +188,7 @@ public final class CrashExplainer {
     Optional<Disk> survivingWrite =
         earlierWrites.stream()
             .filter(write -> write.op() == DiskOp.WRITE)
-            .reduce((earlier, later) -> later);
+            .reduce((_, later) -> later);
     if (survivingWrite.isEmpty()) {
       return finding; // The node only deleted records.
     }

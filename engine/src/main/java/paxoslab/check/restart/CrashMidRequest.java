@@ -50,7 +50,7 @@ record CrashMidRequest(Header header, List<TraceEvent> events, RunIndex index) {
     @Nullable Restart restart =
         RunIndex.eventsOfType(events, Restart.class)
             .filter(event -> event.peer() == peer && !event.memory())
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .orElse(null);
     if (restart == null || Messages.isOfStore(request.msg())) {
       return Optional.empty();

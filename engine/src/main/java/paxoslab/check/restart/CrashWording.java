@@ -140,7 +140,7 @@ record CrashWording(Header header, DiskHistory disks, TraceEvent message, Restar
         .writesBetween(write.peer(), write.id(), disks.latestRestart(finding, restart))
         .stream()
         .filter(later -> Objects.equals(later.name(), write.name()) && !disks.isLost(later))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .filter(last -> last.op() == DiskOp.WRITE && !Objects.equals(last.value(), write.value()))
         .map(last -> ". It overwrote that record at event " + last.id())
         .orElse("");

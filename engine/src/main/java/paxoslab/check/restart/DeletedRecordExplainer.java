@@ -27,7 +27,7 @@ record DeletedRecordExplainer(Header header, List<TraceEvent> events, DiskHistor
         || finding.facts().values().isEmpty()) {
       return Optional.empty();
     }
-    return findDeletion(finding.peer(), finding.facts().values().get(0))
+    return findDeletion(finding.peer(), finding.facts().values().getFirst())
         .filter(deletion -> finding.evidence().stream().anyMatch(id -> id < deletion.id()))
         .map(deletion -> withDeletion(finding, deletion));
   }

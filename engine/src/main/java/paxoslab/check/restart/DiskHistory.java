@@ -63,7 +63,7 @@ final class DiskHistory {
     return restarts.stream()
         .filter(restart -> restart.peer() == first.peer() && restart.id() < finding.at())
         .filter(restart -> restart.id() > first.id())
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .orElse(first);
   }
 

@@ -76,7 +76,7 @@ record ForgottenInstance(int seq, MinIs minBefore, Restart restart, @Nullable Mi
     }
     return taskWrites.stream()
         .filter(write -> write.op() == DiskOp.WRITE && write.id() < minBefore.id())
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   /** Adds to a violation the peer's min() before and after the restart, as far as it is known. */

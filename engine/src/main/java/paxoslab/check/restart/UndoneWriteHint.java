@@ -100,7 +100,7 @@ public final class UndoneWriteHint {
         index
             .eventsBefore(lost.id(), Disk.class)
             .filter(write -> write.op() == DiskOp.WRITE && write.peer() == lost.peer())
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .orElse(null);
     if (kept == null
         || disks.isLost(kept)

@@ -55,7 +55,7 @@ public record ChosenWrites(List<Write> writes, int getInstance) {
             .takeWhile(entry -> entry.operation != get)
             .filter(entry -> !StoreOperations.isRead(entry.operation))
             .toList();
-    return Optional.of(new ChosenWrites(writes, index.decisionsOf(get).get(0).seq()));
+    return Optional.of(new ChosenWrites(writes, index.decisionsOf(get).getFirst().seq()));
   }
 
   /** The writes that take effect. */

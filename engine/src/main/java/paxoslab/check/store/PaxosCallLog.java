@@ -101,7 +101,7 @@ final class PaxosCallLog {
   private void recordVote(Send accept, Reply reply) {
     int seq = Messages.seq(accept.msg());
     Set<Integer> voters =
-        votes.computeIfAbsent(List.of(seq, Messages.ballot(accept.msg())), any -> new HashSet<>());
+        votes.computeIfAbsent(List.of(seq, Messages.ballot(accept.msg())), _ -> new HashSet<>());
     // A proposer may have asked itself by calling its own handler.
     voters.addAll(List.of(reply.from(), accept.from()));
     if (voters.size() > servers / 2) {
@@ -171,7 +171,7 @@ final class PaxosCallLog {
         matcher(decision.value())
             .parts()
             .forEach(part ->
-                decisionsByPart.computeIfAbsent(part, any -> new ArrayList<>()).add(decision));
+                decisionsByPart.computeIfAbsent(part, _ -> new ArrayList<>()).add(decision));
       }
     }
     return idFields.stream()
@@ -194,7 +194,7 @@ final class PaxosCallLog {
   /** The last call of start by which a server proposed an operation before it replied, or null. */
   @Nullable Start lastStartBefore(Reply reply, List<Object> idFields) {
     return callsBefore(reply, starts, start -> containsOperation(start.value(), idFields))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .orElse(null);
   }
 
@@ -219,7 +219,7 @@ final class PaxosCallLog {
   /** The server's last call of done before the reply and at the same virtual time, or null. */
   @Nullable Done doneAtReply(Reply reply) {
     return callsBefore(reply, dones, done -> done.t() == reply.t())
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .orElse(null);
   }
 

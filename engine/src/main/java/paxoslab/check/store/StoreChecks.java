@@ -113,7 +113,7 @@ public final class StoreChecks {
     } else if (replies.isEmpty()) {
       actual = "no reply had arrived";
     } else {
-      actual = history.nodeName(replies.get(replies.size() - 1).from()) + " had replied RETRY";
+      actual = history.nodeName(replies.getLast().from()) + " had replied RETRY";
     }
     String text =
         "%s completed although its client had received no DONE: %s."
@@ -121,7 +121,7 @@ public final class StoreChecks {
     List<TraceEvent> evidence = new ArrayList<>(sends);
     evidence.addAll(replies);
     evidence.add(operation.call());
-    Send last = sends.isEmpty() ? null : sends.get(sends.size() - 1);
+    Send last = sends.isEmpty() ? null : sends.getLast();
     return history
         .createViolation(StoreRules.KV_ANSWERED, operation, last, text, evidence)
         .because(sends.isEmpty() ? Cause.NOBODY_ASKED : null);

@@ -56,7 +56,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
               .toList();
       return facts.blameReusedId(finding, handled).orElse(finding);
     }
-    long now = events.get(events.size() - 1).t();
+    long now = events.getLast().t();
     return index
         .pendingOperationOf(awaitedClient)
         .or(() ->
@@ -119,7 +119,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
       case UNLEARNED -> "is not known to be chosen";
       case CHOSEN ->
           progress.decisions().size() == 1
-              ? "was chosen in instance " + progress.decisions().get(0).seq()
+              ? "was chosen in instance " + progress.decisions().getFirst().seq()
               : "was chosen " + Phrases.count(progress.decisions().size(), "time");
     };
   }
@@ -129,7 +129,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
     if (StoreOperations.completingReply(progress.operation()) != null) {
       return ", and its client got DONE";
     } else if (replies.stream().anyMatch(StoreOperations::isDoneReply)) {
-      return StoreOperations.isDoneReply(replies.get(replies.size() - 1))
+      return StoreOperations.isDoneReply(replies.getLast())
           ? ", but each DONE was late or lost"
           : ", but got RETRY after a late or lost DONE";
     }
@@ -164,7 +164,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
         log.soleExplanations(StoreOperations.stringValue(get))
             .filter(ChosenWrites.Write::isRepeated)
             .findFirst()
-            .or(() -> log.effectiveWrites().stream().reduce((earlier, later) -> later))
+            .or(() -> log.effectiveWrites().stream().reduce((_, later) -> later))
             .orElse(null);
     if (write == null) {
       return finding;
@@ -174,7 +174,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
         write.isRepeated()
             ? "%s was chosen in instance %d, and again in instance %d"
                 .formatted(
-                    operation, index.decisionsOf(write.operation()).get(0).seq(), write.seq())
+                    operation, index.decisionsOf(write.operation()).getFirst().seq(), write.seq())
             : "The key's last write in the log is %s, chosen in instance %d as %s"
                 .formatted(
                     operation, write.seq(), Brief.withoutFieldNames(write.decision().value()));
@@ -195,7 +195,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
     return finding
         .followedBy(
             "%s had sent it again with another opId, %s"
-                .formatted(name(retry), OperationMatcher.idFields(retry.msg()).get(0)))
+                .formatted(name(retry), OperationMatcher.idFields(retry.msg()).getFirst()))
         .at(finding.at(), retry.from())
         .shownBy(finding.evidenceWith(Stream.of(retry.id())), retry.at())
         .because(Cause.RENUMBERED);
@@ -220,7 +220,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
 
   private Finding describeReusedId(
       Finding finding, ClientOperation other, ClientOperation suspect) {
-    Send request = suspect.sends().get(0);
+    Send request = suspect.sends().getFirst();
     String text =
         "%s and %s have the same %sopId, %s"
             .formatted(
@@ -240,7 +240,8 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
         .headed(text, "Two operations have the same opId")
         .at(finding.at(), request.from())
         .shownBy(
-            finding.evidenceWith(Stream.of(request.id(), other.sends().get(0).id())), request.at())
+            finding.evidenceWith(Stream.of(request.id(), other.sends().getFirst().id())),
+            request.at())
         .because(Cause.NUMBER_REUSED)
         .marking(List.of(request.id(), Math.max(request.id(), finding.at())));
   }

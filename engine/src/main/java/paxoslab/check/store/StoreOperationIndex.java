@@ -57,7 +57,7 @@ public final class StoreOperationIndex {
   public Optional<ClientOperation> pendingOperationOf(int client) {
     return operations.stream()
         .filter(operation -> operation.call().peer() == client && !operation.isComplete())
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   /** The first report of each decision, by instance. */
@@ -69,10 +69,10 @@ public final class StoreOperationIndex {
     operations.add(operation);
     if (!operation.sends().isEmpty()) {
       byOpId
-          .computeIfAbsent(idFields(operation).subList(0, 2), any -> new ArrayList<>())
+          .computeIfAbsent(idFields(operation).subList(0, 2), _ -> new ArrayList<>())
           .add(operation);
     }
-    byKey.computeIfAbsent(StoreOperations.key(operation), key -> new ArrayList<>()).add(operation);
+    byKey.computeIfAbsent(StoreOperations.key(operation), _ -> new ArrayList<>()).add(operation);
   }
 
   /** Returns all operations on this operation's key, including itself. */
@@ -117,7 +117,7 @@ public final class StoreOperationIndex {
 
   /** The request that a later instance chose, if its ids aren't those in the first instance. */
   Optional<Send> renumberedRequest(ClientOperation operation, StatusIs laterDecision) {
-    StatusIs first = decisionsOf(operation).get(0);
+    StatusIs first = decisionsOf(operation).getFirst();
     return operation.sends().stream()
         .filter(send -> contains(laterDecision, send) && !contains(first, send))
         .findFirst();
@@ -161,10 +161,7 @@ public final class StoreOperationIndex {
       stage = mayBeChosen ? Stage.UNLEARNED : Stage.UNCHOSEN;
     }
     return new OperationProgress(
-        operation,
-        stage,
-        decisionsOf(operation),
-        proposals.isEmpty() ? null : proposals.get(proposals.size() - 1));
+        operation, stage, decisionsOf(operation), proposals.isEmpty() ? null : proposals.getLast());
   }
 
   /** True if the ids of another operation of this type are found in the log. */
@@ -207,7 +204,7 @@ public final class StoreOperationIndex {
     List<ClientOperation> writes =
         onSameKey(get).stream()
             .filter(other -> !StoreOperations.isRead(other) && !decisionsOf(other).isEmpty())
-            .sorted(Comparator.comparingInt(write -> decisionsOf(write).get(0).seq()))
+            .sorted(Comparator.comparingInt(write -> decisionsOf(write).getFirst().seq()))
             .toList();
     String value = "";
     for (ClientOperation write : writes) {
@@ -222,11 +219,11 @@ public final class StoreOperationIndex {
 
   /** Returns the opId, client id and key of an operation's first request. */
   static List<Object> idFields(ClientOperation operation) {
-    return OperationMatcher.idFields(operation.sends().get(0).msg());
+    return OperationMatcher.idFields(operation.sends().getFirst().msg());
   }
 
   /** Returns the number that the client gave to its operation. */
   static Object opId(ClientOperation operation) {
-    return idFields(operation).get(0);
+    return idFields(operation).getFirst();
   }
 }

@@ -243,8 +243,8 @@ final class StoreResultDiagnosis extends WrongResultDiagnosis {
         dones.isEmpty()
             ? violation
             : violation
-                .followedBy(facts.describe(dones.get(0)))
-                .alsoShownBy(Stream.of(dones.get(0).call().id()));
+                .followedBy(facts.describe(dones.getFirst()))
+                .alsoShownBy(Stream.of(dones.getFirst().call().id()));
     return explainer
         .explainAlteredReply(violation, wrongRead)
         .or(() -> doneTooHigh)
@@ -296,7 +296,7 @@ final class StoreResultDiagnosis extends WrongResultDiagnosis {
     Optional<ClientOperation> lastWrite =
         writesVisibleTo(get)
             .filter(write -> stringValue(get).endsWith(stringValue(write)))
-            .reduce((earlier, later) -> later);
+            .reduce((_, later) -> later);
     if (lastWrite.isEmpty()) {
       return finding;
     }
@@ -325,7 +325,7 @@ final class StoreResultDiagnosis extends WrongResultDiagnosis {
   String describeWithOpId(ClientOperation operation) {
     long distinctOpIds =
         operation.sends().stream()
-            .map(send -> OperationMatcher.idFields(send.msg()).get(0))
+            .map(send -> OperationMatcher.idFields(send.msg()).getFirst())
             .distinct()
             .count();
     return history.describe(operation)

@@ -48,7 +48,7 @@ record WrongReadExplainer(StoreResultDiagnosis store, StoreOperationIndex index,
                 store.serverName(reply),
                 Brief.of(new Value.Text(getReply.value())),
                 store.describeWithOpId(get));
-    Location clientLine = get.sends().get(0).at();
+    Location clientLine = get.sends().getFirst().at();
     return withReason(finding, reply, text, Cause.DONE_IGNORED)
         .map(explained ->
             explained
@@ -155,7 +155,7 @@ record WrongReadExplainer(StoreResultDiagnosis store, StoreOperationIndex index,
       if (decisions.isEmpty()) {
         continue;
       }
-      MissingWrite missing = new MissingWrite(other, decisions.get(0));
+      MissingWrite missing = new MissingWrite(other, decisions.getFirst());
       boolean isMissing = missing.seq() < read.seq() && !isOverwritten(missing, read, others);
       if (isMissing && (last == null || missing.seq() > last.seq())) {
         last = missing;
@@ -174,7 +174,7 @@ record WrongReadExplainer(StoreResultDiagnosis store, StoreOperationIndex index,
      * The first instance that chose the get. If none did, it counts as later than all instances.
      */
     int seq() {
-      return decisions.isEmpty() ? Integer.MAX_VALUE : decisions.get(0).seq();
+      return decisions.isEmpty() ? Integer.MAX_VALUE : decisions.getFirst().seq();
     }
 
     /** True if the get was chosen twice, or before its request reached the server that replied. */
@@ -244,7 +244,7 @@ record WrongReadExplainer(StoreResultDiagnosis store, StoreOperationIndex index,
               + " chosen in instance %d: %s";
       text = text.formatted(store.serverName(reply), get, read.seq(), missing.seq(), write);
       return withReason(
-          finding, reply, text, Cause.READ_TOO_SOON, missing.decision, read.decisions.get(0));
+          finding, reply, text, Cause.READ_TOO_SOON, missing.decision, read.decisions.getFirst());
     }
     return Optional.empty();
   }

@@ -94,7 +94,7 @@ final class BallotAttempt {
   }
 
   Send firstRequest() {
-    return (prepare.exchanges.isEmpty() ? accept : prepare).exchanges.get(0).send;
+    return (prepare.exchanges.isEmpty() ? accept : prepare).exchanges.getFirst().send;
   }
 
   /** Creates a diagnosis whose evidence is the latest phase's messages up to the given request. */
@@ -147,7 +147,7 @@ final class BallotAttempt {
           send,
           run.eventsOfRequest(send, Reply.class)
               .filter(reply -> arrival == null || reply.id() == arrival.send())
-              .reduce((earlier, later) -> later)
+              .reduce((_, later) -> later)
               .orElse(null),
           arrival);
     }
@@ -196,7 +196,7 @@ final class BallotAttempt {
     }
 
     Send lastRequest() {
-      return exchanges.get(exchanges.size() - 1).send;
+      return exchanges.getLast().send;
     }
 
     /** The acceptors whose ok reply reached the proposer. */
@@ -228,9 +228,7 @@ final class BallotAttempt {
       Map<Response, List<Integer>> acceptorsByResponse = new EnumMap<>(Response.class);
       responseByAcceptor()
           .forEach((acceptor, response) ->
-              acceptorsByResponse
-                  .computeIfAbsent(response, key -> new ArrayList<>())
-                  .add(acceptor));
+              acceptorsByResponse.computeIfAbsent(response, _ -> new ArrayList<>()).add(acceptor));
       return acceptorsByResponse.entrySet().stream()
           .map(group -> describe(group.getKey(), log.names(group.getValue())))
           .collect(Collectors.joining(", "));

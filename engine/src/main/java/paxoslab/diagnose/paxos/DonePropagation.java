@@ -201,7 +201,7 @@ public final class DonePropagation {
     return TraceIndex.eventsOfType(events, TraceEvent.MinIs.class)
         .filter(min -> min.peer() == peer && min.id() < event)
         .mapToInt(TraceEvent.MinIs::number)
-        .reduce(0, (earlier, later) -> later);
+        .reduce(0, (_, later) -> later);
   }
 
   /** Explains why a peer lacks another's done number: it was never sent, or never arrived. */
@@ -229,7 +229,7 @@ public final class DonePropagation {
   }
 
   private Diagnosis diagnoseLost(int peer, int sender, List<DoneMessage> sentToPeer) {
-    DoneMessage last = sentToPeer.get(sentToPeer.size() - 1);
+    DoneMessage last = sentToPeer.getLast();
     List<DoneMessage> sent =
         sentToPeer.stream().filter(message -> message.args().equals(last.args())).toList();
     long silenceMicros = nowMicros - last.send().t();
@@ -318,7 +318,7 @@ public final class DonePropagation {
     return events.stream()
         .filter(event -> event instanceof TraceEvent.Reply || event instanceof TraceEvent.Disk)
         .filter(event -> event.cause() == arrival.id() && event.t() == arrival.t())
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(TraceEvent::at)
         .orElse(null);
   }

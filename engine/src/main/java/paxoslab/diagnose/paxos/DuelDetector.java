@@ -90,7 +90,7 @@ public final class DuelDetector {
         && highestPromise != null
         && highestPromise.from() != request.from()
         && Messages.ballot(highestPromise.msg()) > ballot) {
-      lostBallots.computeIfAbsent(request.from(), p -> new TreeSet<>()).add(ballot);
+      lostBallots.computeIfAbsent(request.from(), _ -> new TreeSet<>()).add(ballot);
       preemptors.add(highestPromise.from());
       lastPreemptingPrepare = highestPromise;
       lastRejection = reply;

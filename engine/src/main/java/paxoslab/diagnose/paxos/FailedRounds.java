@@ -77,7 +77,7 @@ public final class FailedRounds {
     askedPeers.remove(last.proposer);
     boolean askedMajority = askedPeers.size() + 1 >= log.majority();
     // A proposer that asks peers in sequence may stop at the first rejection.
-    if (askedMajority || rejectionInEveryRound((round, rejection) -> true).isPresent()) {
+    if (askedMajority || rejectionInEveryRound((_, _) -> true).isPresent()) {
       return Optional.empty();
     }
     String text =
@@ -101,7 +101,7 @@ public final class FailedRounds {
     // The votes for the last two rounds may still be in flight.
     List<BallotAttempt> settled = recentRounds.subList(0, recentRounds.size() - 2);
     if (settled.stream().allMatch(round -> log.hasMajority(round.latestPhase()))) {
-      return diagnoseAbandonedMajority(settled.get(settled.size() - 1));
+      return diagnoseAbandonedMajority(settled.getLast());
     }
     // Otherwise, look for a proposer that never sends accept, although several of its rounds had
     // a majority of promises and no rejection.
@@ -111,7 +111,7 @@ public final class FailedRounds {
             .toList();
     boolean neverAccepts = allRounds.stream().allMatch(round -> round.accept.exchanges.isEmpty());
     return neverAccepts && unopposed.size() >= MIN_SIMILAR_ROUNDS
-        ? diagnoseAbandonedMajority(unopposed.get(0))
+        ? diagnoseAbandonedMajority(unopposed.getFirst())
         : Optional.empty();
   }
 
@@ -143,7 +143,7 @@ public final class FailedRounds {
   private String describeAbandonedMajority(
       BallotAttempt round, String reaction, BallotAttempt next) {
     Phase phase = round.latestPhase();
-    long phaseStartMicros = phase.exchanges.get(0).send().t();
+    long phaseStartMicros = phase.exchanges.getFirst().send().t();
     return "%s abandons rounds that get a majority. Its %s %d had one after %s (%s). It %s, and began ballot %d after %s"
         .formatted(
             log.name(round.proposer),
@@ -158,7 +158,7 @@ public final class FailedRounds {
 
   /** Returns a clause such as {@code p0 has begun 7 rounds}. */
   private String describeRoundCount() {
-    int proposer = allRounds.get(0).proposer;
+    int proposer = allRounds.getFirst().proposer;
     return "%s has begun %d rounds%s"
         .formatted(log.name(proposer), allRounds.size(), log.sinceRestart(proposer));
   }
@@ -257,7 +257,7 @@ public final class FailedRounds {
   }
 
   private BallotAttempt currentRound() {
-    return recentRounds.get(recentRounds.size() - 1);
+    return recentRounds.getLast();
   }
 
   private BallotAttempt lastFinishedRound() {

@@ -47,7 +47,7 @@ public final class FloodDetector {
   }
 
   private static Send last(List<Send> sent) {
-    return sent.get(sent.size() - 1);
+    return sent.getLast();
   }
 
   private static Optional<Diagnosis> diagnoseRivalProposers(
@@ -65,7 +65,7 @@ public final class FloodDetector {
     Send last = last(sent);
     Set<List<?>> seen =
         TraceIndex.eventsOfType(events, Send.class)
-            .filter(send -> send.from() == last.from() && send.id() < sent.get(0).id())
+            .filter(send -> send.from() == last.from() && send.id() < sent.getFirst().id())
             .map(send -> List.of(send.to(), send.msg()))
             .collect(Collectors.toCollection(HashSet::new));
     long repeats = sent.stream().filter(send -> !seen.add(List.of(send.to(), send.msg()))).count();
@@ -75,7 +75,7 @@ public final class FloodDetector {
             : "%,d of which it had sent to the same peer before".formatted(repeats);
     String name = names.apply(last.from());
     String kind = Messages.name(last.msg());
-    String span = skipsEarlyEvents ? " from event %d on".formatted(sent.get(0).id()) : "";
+    String span = skipsEarlyEvents ? " from event %d on".formatted(sent.getFirst().id()) : "";
     String text =
         "%s sent %,d %s requests%s, %s".formatted(name, sent.size(), kind, span, repeatClause);
     return Diagnosis.of(Cause.FLOOD, text, last.from(), last.at(), Stream.of(last))

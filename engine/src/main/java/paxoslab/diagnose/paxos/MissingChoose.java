@@ -45,7 +45,7 @@ public final class MissingChoose {
 
   private Diagnosis diagnoseLost(int peer) {
     List<Send> sent = choosesTo(peer);
-    Send last = sent.get(sent.size() - 1);
+    Send last = sent.getLast();
     String times = sent.size() == 1 ? "once," : sent.size() + " times, most recently";
     String text =
         "%s was sent choose %s by %s at %s"
@@ -62,7 +62,7 @@ public final class MissingChoose {
       return Diagnosis.of(
           Cause.CHOOSE_UNSENT, text, first.peer(), lastAcceptLine(first.peer()), Stream.of(first));
     }
-    Send last = log.chooseRequests.get(log.chooseRequests.size() - 1);
+    Send last = log.chooseRequests.getLast();
     return Diagnosis.of(Cause.CHOOSE_UNSENT, text, last.from(), last.at(), Stream.of(first, last));
   }
 
@@ -71,7 +71,7 @@ public final class MissingChoose {
     return log.attempts.stream()
         .filter(attempt -> attempt.proposer == peer && !attempt.accept.exchanges.isEmpty())
         .map(attempt -> attempt.accept.lastRequest().at())
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .orElse(null);
   }
 }

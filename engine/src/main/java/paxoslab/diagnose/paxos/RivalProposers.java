@@ -34,11 +34,11 @@ final class RivalProposers {
   /** The prepare and accept requests to other peers that descend from one start call. */
   private record Proposer(Start start, List<Send> requests) {
     Send first() {
-      return requests.get(0);
+      return requests.getFirst();
     }
 
     boolean isActiveAt(Send request) {
-      return first().id() <= request.id() && request.id() <= requests.get(requests.size() - 1).id();
+      return first().id() <= request.id() && request.id() <= requests.getLast().id();
     }
   }
 
@@ -84,8 +84,8 @@ final class RivalProposers {
     Start start = startOf(send, seq);
     if (start != null) {
       proposers
-          .computeIfAbsent(seq, s -> new LinkedHashMap<>())
-          .computeIfAbsent(start.id(), id -> new Proposer(start, new ArrayList<>()))
+          .computeIfAbsent(seq, _ -> new LinkedHashMap<>())
+          .computeIfAbsent(start.id(), _ -> new Proposer(start, new ArrayList<>()))
           .requests
           .add(send);
     }
@@ -130,8 +130,8 @@ final class RivalProposers {
   }
 
   private static Diagnosis diagnosis(List<Proposer> concurrent, String name) {
-    Proposer earliest = concurrent.get(0);
-    Proposer latest = concurrent.get(concurrent.size() - 1);
+    Proposer earliest = concurrent.getFirst();
+    Proposer latest = concurrent.getLast();
     List<Location> lines =
         concurrent.stream()
             .flatMap(proposer -> Stream.ofNullable(proposer.start.at()))

@@ -22,7 +22,7 @@ record SharedBallot(InstanceLog log) {
     if (!finished.stream().allMatch(this::wouldHaveWon)) {
       return Optional.empty();
     }
-    BallotAttempt lost = finished.get(finished.size() - 1);
+    BallotAttempt lost = finished.getLast();
     Exchange rejection =
         lost.rejections().stream()
             .filter(candidate -> rivalVote(candidate).isPresent())

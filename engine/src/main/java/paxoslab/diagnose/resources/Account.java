@@ -39,7 +39,7 @@ final class Account {
     return violation
         .saying(String.join(" ", sentences), steps)
         .with(Summary.NONE)
-        .at(events.isEmpty() ? violation.at() : events.get(events.size() - 1), node)
+        .at(events.isEmpty() ? violation.at() : events.getLast(), node)
         .shownBy(events, line)
         .marking(events);
   }
@@ -66,7 +66,7 @@ final class Account {
         Stream.concat(violation.steps().stream(), diagnosis.steps().stream()).toList();
     return violation
         .saying(violation.text(), allSteps)
-        .at(proof.isEmpty() ? violation.at() : proof.get(proof.size() - 1), diagnosis.peer())
+        .at(proof.isEmpty() ? violation.at() : proof.getLast(), diagnosis.peer())
         .shownBy(violation.evidenceWith(proof.stream()), diagnosis.where())
         .because(diagnosis.cause());
   }

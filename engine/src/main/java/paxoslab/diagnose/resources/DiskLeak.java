@@ -34,7 +34,7 @@ public record DiskLeak(Header header, List<TraceEvent> events) {
       return violation;
     }
     List<Disk> alike =
-        Spending.largestFirst(counted, write -> String.valueOf(write.at()), size).get(0);
+        Spending.largestFirst(counted, write -> String.valueOf(write.at()), size).getFirst();
     // The oldest record is the one most surely outdated, unless it is too small to matter.
     long largest = alike.stream().mapToLong(size).max().orElseThrow();
     Disk example =
@@ -55,7 +55,7 @@ public record DiskLeak(Header header, List<TraceEvent> events) {
     account.show(
         example, node.name + " writes " + name, "wrote " + name + ", which stays", example.at());
     MinIs min = forgetting(node, example).orElse(null);
-    Disk latest = current.get(current.size() - 1);
+    Disk latest = current.getLast();
     if (min != null) {
       String label = "min() rose to " + min.number();
       account.say("%s's %s at event %d", node.name, label, min.id());

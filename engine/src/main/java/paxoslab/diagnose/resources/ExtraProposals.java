@@ -52,15 +52,15 @@ final class ExtraProposals {
     List<Send> copies = parallelCopies(period);
     if (2 * copies.size() > operations
         && budget.total() * operations <= budget.limit() * proposals.size()) {
-      return Optional.of(blameClient(copies.get(copies.size() - 1), proposals.size(), header));
+      return Optional.of(blameClient(copies.getLast(), proposals.size(), header));
     } else if (!instancesExplain && !peersAreHidden) {
       return Optional.empty();
     }
     List<Start> examples = new ArrayList<>();
     List<Step> steps = new ArrayList<>();
     for (List<Start> ofLine :
-        Spending.largestFirst(proposals, call -> String.valueOf(call.at()), call -> 1)) {
-      Start example = ofLine.get(ofLine.size() - 1);
+        Spending.largestFirst(proposals, call -> String.valueOf(call.at()), _ -> 1)) {
+      Start example = ofLine.getLast();
       String share = "made " + Phrases.count(ofLine.size(), "proposal");
       examples.add(example);
       steps.add(
@@ -82,8 +82,8 @@ final class ExtraProposals {
         Diagnosis.of(
                 Cause.NEEDLESS_PROPOSAL,
                 text,
-                examples.get(0).peer(),
-                examples.get(0).at(),
+                examples.getFirst().peer(),
+                examples.getFirst().at(),
                 examples.stream())
             .withSteps(steps.toArray(Step[]::new))
             .withHeadline("The servers propose more often than they need to"));

@@ -138,8 +138,9 @@ public final class Spending {
     if (groups.isEmpty()) {
       explained = account.applyTo(violation, violation.peer(), null);
     } else {
-      TraceEvent example = last(groups.get(0));
-      account.say("%,d of the %s are for %s", cost(types.get(0)), resource.plural, typeOf(example));
+      TraceEvent example = last(groups.getFirst());
+      account.say(
+          "%,d of the %s are for %s", cost(types.getFirst()), resource.plural, typeOf(example));
       long repeats = budget.rows().stream().mapToLong(Budget.Row::repeats).sum() - free.size();
       if (repeats > 1) {
         account.say("In all, %,d repeat an earlier request", repeats);
@@ -183,7 +184,7 @@ public final class Spending {
   }
 
   private static <T> T last(List<T> list) {
-    return list.get(list.size() - 1);
+    return list.getLast();
   }
 
   private long cost(TraceEvent event) {
@@ -203,7 +204,8 @@ public final class Spending {
     List<Budget.Row> rows = new ArrayList<>();
     for (List<TraceEvent> group : groups.subList(0, Math.min(groups.size(), MAX_ROWS))) {
       long repeats = group.stream().filter(event -> repeated.contains(event.id())).count();
-      rows.add(new Budget.Row(typeOf(group.get(0)), group.get(0).at(), amount(group), repeats));
+      rows.add(
+          new Budget.Row(typeOf(group.getFirst()), group.getFirst().at(), amount(group), repeats));
     }
     long unlisted = groups.stream().skip(MAX_ROWS).mapToLong(this::amount).sum();
     rows.add(new Budget.Row("other lines", null, unlisted, 0));
@@ -226,12 +228,12 @@ public final class Spending {
 
   /** Shows one event of each of the first groups, leading up to the last event of the first. */
   private void showLargest(Account account, List<List<TraceEvent>> groups) {
-    int end = last(groups.get(0)).id();
+    int end = last(groups.getFirst()).id();
     for (List<TraceEvent> group : groups.subList(0, Math.min(groups.size(), MAX_STEPS))) {
       TraceEvent example =
           group.stream()
               .filter(event -> event.id() <= end)
-              .reduce(group.get(0), (earlier, later) -> later);
+              .reduce(group.getFirst(), (_, later) -> later);
       String label =
           Account.format("%s: %,d of the %s", typeOf(example), cost(group), resource.plural);
       String text =
@@ -298,6 +300,6 @@ public final class Spending {
       return "";
     }
     return " in %s without any %s"
-        .formatted(VirtualTime.format(last(period).t() - period.get(0).t()), budget.unit());
+        .formatted(VirtualTime.format(last(period).t() - period.getFirst().t()), budget.unit());
   }
 }

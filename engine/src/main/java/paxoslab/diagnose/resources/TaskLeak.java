@@ -69,7 +69,7 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
     if (leaked.isEmpty()) {
       return violation;
     }
-    Task example = example(leaked, earlier.getOrDefault(leaked.get(0).kind(), List.of()));
+    Task example = example(leaked, earlier.getOrDefault(leaked.getFirst().kind(), List.of()));
     return describe(violation, example, leaked.size() - 1);
   }
 
@@ -78,7 +78,7 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
     for (int node = 0; node < tasksByNode.size(); node++) {
       for (WaitingTask waiting : tasksByNode.get(node)) {
         Task task = new Task(node, waiting);
-        kinds.computeIfAbsent(task.kind(), kind -> new ArrayList<>()).add(task);
+        kinds.computeIfAbsent(task.kind(), _ -> new ArrayList<>()).add(task);
       }
     }
     return kinds;
@@ -91,7 +91,7 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
     for (Task task : alike) {
       if (!oldStarts.contains(task.start())) {
         List<Object> place = List.of(task.node, String.valueOf(task.waiting.at()));
-        byPlace.computeIfAbsent(place, unused -> new ArrayList<>()).add(task);
+        byPlace.computeIfAbsent(place, _ -> new ArrayList<>()).add(task);
       }
     }
     List<Task> commonest =
@@ -149,8 +149,7 @@ public record TaskLeak(Header header, List<TraceEvent> events) {
   /** True in the second half of the time since an event, which allows for a doubling backoff. */
   private boolean isRecent(Send call, @Nullable TraceEvent since) {
     long elapsed = call.t() - (since == null ? 0 : since.t());
-    return elapsed > Header.RPC_TIMEOUT_MICROS
-        && elapsed >= events.get(events.size() - 1).t() - call.t();
+    return elapsed > Header.RPC_TIMEOUT_MICROS && elapsed >= events.getLast().t() - call.t();
   }
 
   private static String describeWait(WaitingTask task) {

@@ -56,7 +56,7 @@ final class ClientRetries {
 
   private TraceEvent lastAction() {
     List<CallOutcome> requests = operation.requests();
-    return requests.isEmpty() ? operation.call() : requests.get(requests.size() - 1).request();
+    return requests.isEmpty() ? operation.call() : requests.getLast().request();
   }
 
   /** True if nothing will wake the client, or its pause is longer than a backoff may be. */
@@ -87,7 +87,7 @@ final class ClientRetries {
         latest.stream()
             .map(CallOutcome::request)
             .filter(StoreText::hasOpId)
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .orElse(null);
     // If every request succeeds, a new opId doesn't excuse the retry.
     boolean isServed = operation.isServed();
@@ -120,7 +120,7 @@ final class ClientRetries {
     if (!repeatsItself || unasked.isEmpty() || !latest.stream().allMatch(this::isFutile)) {
       return Optional.empty();
     }
-    Send last = latest.get(latest.size() - 1).request();
+    Send last = latest.getLast().request();
     Optional<InjectedFault> fault = nodes.faults.obstacleToCall(client, last.to());
     String reason = "Its requests keep failing, and it could ask " + names(unasked);
     if (fault.isPresent()) {

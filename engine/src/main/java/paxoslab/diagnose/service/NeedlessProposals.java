@@ -106,7 +106,7 @@ public final class NeedlessProposals {
 
   private static Diagnosis diagnosis(
       List<Start> needless, Header header, String template, Function<Start, Step> step) {
-    Start last = needless.get(needless.size() - 1);
+    Start last = needless.getLast();
     List<Start> byBlamedServer =
         needless.stream().filter(call -> call.peer() == last.peer()).toList();
     return Diagnosis.of(
@@ -117,8 +117,8 @@ public final class NeedlessProposals {
                 byBlamedServer.size() == 1 ? "" : "s"),
             last.peer(),
             last.at(),
-            Stream.of(byBlamedServer.get(0), last))
-        .withSteps(step.apply(byBlamedServer.get(0)), step.apply(last));
+            Stream.of(byBlamedServer.getFirst(), last))
+        .withSteps(step.apply(byBlamedServer.getFirst()), step.apply(last));
   }
 
   private static Step repeatedStep(Start start) {

@@ -96,8 +96,7 @@ public final class StalledNodes {
       return List.of();
     }
     return tasksByNode.computeIfAbsent(
-        node,
-        unused -> snapshots.apply(node).stream().filter(task -> !task.stack().isEmpty()).toList());
+        node, _ -> snapshots.apply(node).stream().filter(task -> !task.stack().isEmpty()).toList());
   }
 
   /** The task that handles a request. An ended one is known only if it was the last at its line. */

@@ -86,7 +86,7 @@ public final class WaitChain {
       boolean canServe =
           nodes.hasMajority(server) || (!nodes.isPaxosStore() && call.reply() != null);
       if (canServe && nodes.runsStudentsCode(server) && failedAtReceiver(call)) {
-        byServer.computeIfAbsent(server, unused -> new ArrayList<>()).add(call);
+        byServer.computeIfAbsent(server, _ -> new ArrayList<>()).add(call);
       }
     }
     return byServer.values().stream()
@@ -181,11 +181,11 @@ public final class WaitChain {
     }
     TaskSnapshot handler = findHandler(call).orElse(null);
     if (handler != null) {
-      line = handler.stack().get(0);
+      line = handler.stack().getFirst();
       if (call.kind() != Kind.REJECTED) {
         sentences.add(new WaitText(nodes.name(server), handler).sentence());
       }
-      if (followFailingCalls(nodes.withCalls(server, List.of(handler), send -> false), 1)) {
+      if (followFailingCalls(nodes.withCalls(server, List.of(handler), _ -> false), 1)) {
         return;
       }
     }
@@ -229,9 +229,9 @@ public final class WaitChain {
   private Optional<TaskSnapshot> findHandler(CallOutcome call) {
     List<TaskSnapshot> tasks = nodes.tasks(call.request().to());
     if (call.reply() == null) {
-      Location line = nodes.handlerOf(call).orElseThrow().stack().get(0);
+      Location line = nodes.handlerOf(call).orElseThrow().stack().getFirst();
       return tasks.stream()
-          .filter(task -> task.state() != State.ENDED && task.stack().get(0).equals(line))
+          .filter(task -> task.state() != State.ENDED && task.stack().getFirst().equals(line))
           .min(Comparator.comparingLong(TaskSnapshot::began));
     } else if (call.kind() == Kind.REJECTED
         && handlingMicros(call) < ClientRetries.MIN_ATTEMPT_MICROS) {
@@ -311,7 +311,7 @@ public final class WaitChain {
     List<Integer> group = nodes.groupOf(task.node());
     long failing =
         task.calls().stream()
-            .map(series -> series.get(0))
+            .map(series -> series.getFirst())
             .filter(call -> call.end() != null && call.kind() != Kind.ANSWERED)
             .map(call -> call.request().to())
             .filter(group::contains)
@@ -333,6 +333,6 @@ public final class WaitChain {
   }
 
   private static CallOutcome last(List<CallOutcome> calls) {
-    return calls.get(calls.size() - 1);
+    return calls.getLast();
   }
 }

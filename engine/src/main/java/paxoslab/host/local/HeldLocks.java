@@ -47,7 +47,7 @@ final class HeldLocks {
   }
 
   Optional<HeldLock> first() {
-    return locks.isEmpty() ? Optional.empty() : Optional.of(locks.get(0));
+    return locks.isEmpty() ? Optional.empty() : Optional.of(locks.getFirst());
   }
 
   void clear() {

@@ -107,7 +107,7 @@ final class IdentityComparisons {
         first instanceof List && second instanceof List && !(isBuffer(first) && isBuffer(second));
     try {
       return (areRecords || areLists) && Encoder.encode(first).equals(Encoder.encode(second));
-    } catch (Encoder.UnsendableException e) {
+    } catch (Encoder.UnsendableException _) {
       return false; // They can't have crossed the network.
     }
   }

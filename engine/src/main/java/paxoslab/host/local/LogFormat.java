@@ -23,7 +23,7 @@ final class LogFormat {
     try {
       String text = PortableText.format(Locale.ROOT, format, args);
       return appendOthers(text, args, usedArguments(format));
-    } catch (IllegalFormatException mismatch) {
+    } catch (IllegalFormatException _) {
       // Logging must not fail a test, and the unformatted line shows the student what is wrong.
       return appendOthers(format, args, new BitSet());
     }

@@ -75,7 +75,7 @@ record ReferencePath(
     }
     try {
       return object instanceof Collection<?> items ? items.size() : 0;
-    } catch (ConcurrentModificationException outdatedView) {
+    } catch (ConcurrentModificationException _) {
       return 0; // A field may keep a subList that its code never reads again.
     }
   }
@@ -133,7 +133,7 @@ record ReferencePath(
             .filter(ReferencePath::isContainer)
             // A record's list is usually part of the value, as in a batch of operations.
             .min(Comparator.comparing(link -> link.getDeclaringClass().isRecord()))
-            .orElse(fields.get(fields.size() - 1));
+            .orElse(fields.getLast());
     Optional<FieldLine> change =
         lineFinder.line(holder.getDeclaringClass(), holder.getName(), preferAdding);
     return new Effect.Holder(
@@ -307,7 +307,7 @@ record ReferencePath(
     try {
       field.setAccessible(true);
       return field.get(object);
-    } catch (InaccessibleObjectException | IllegalAccessException closed) {
+    } catch (InaccessibleObjectException | IllegalAccessException _) {
       return null;
     }
   }

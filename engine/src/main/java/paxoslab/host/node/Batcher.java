@@ -68,7 +68,7 @@ final class Batcher<C, R extends @Nullable Object> {
   R submit(C command) {
     if (freeSlots > 0) {
       freeSlots--;
-      R result = appendEntry.apply(List.of(command)).get(0);
+      R result = appendEntry.apply(List.of(command)).getFirst();
       startNextBatch();
       return result;
     }

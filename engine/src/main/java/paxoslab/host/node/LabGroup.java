@@ -77,7 +77,7 @@ final class LabGroup implements Group {
   /** Constructs the student's consensus server, with the state machine if it takes one. */
   private Running start(StringStateMachine stringMachine) {
     Class<?> type = loaded.peerClass();
-    Class<?> api = loaded.named(loaded.kit().below().get(0).type().replace('/', '.'));
+    Class<?> api = loaded.named(loaded.kit().below().getFirst().type().replace('/', '.'));
     Class<?>[] withMachine = {List.class, int.class, StateMachine.class, Env.class};
     Class<?>[] withoutMachine = {List.class, int.class, Env.class};
     Env peerEnv = env.withFolder("peer");

@@ -42,7 +42,7 @@ final class LogClients {
 
   /** Creates a client with a unique number, also across this server's restarts. */
   private LogClient newClient() {
-    SolutionRole role = loaded.kit().below().get(loaded.kit().below().size() - 1);
+    SolutionRole role = loaded.kit().below().getLast();
     Class<?> type = loaded.named(role.classNameBeside(loaded.peerClass().getName()));
     Class<?>[] parameters = {List.class, int.class, Env.class};
     int number =

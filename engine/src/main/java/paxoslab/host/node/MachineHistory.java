@@ -36,7 +36,7 @@ public final class MachineHistory {
 
   void recordCommand(Object command) {
     if (!isFull()) {
-      segments.get(segments.size() - 1).commands().add(encodeAndCount(command));
+      segments.getLast().commands().add(encodeAndCount(command));
     }
   }
 

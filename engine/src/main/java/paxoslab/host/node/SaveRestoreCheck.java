@@ -127,7 +127,7 @@ public final class SaveRestoreCheck {
   private List<AppliedCommand> runOriginal(Segment segment) {
     try {
       return replayWithDuplicates(segment);
-    } catch (RuntimeException e) {
+    } catch (RuntimeException _) {
       // The machine may rely on commands never repeating. If that isn't why, this throws too.
       return replayWithoutDuplicates(segment);
     }
@@ -306,7 +306,7 @@ public final class SaveRestoreCheck {
   private static Value encodeResult(Object result) {
     try {
       return Encoder.encode(result);
-    } catch (Encoder.UnsendableException e) {
+    } catch (Encoder.UnsendableException _) {
       return UNSENDABLE;
     }
   }

@@ -57,7 +57,10 @@ final class ValueDifference {
     }
     return extra.isEmpty()
         ? Optional.empty()
-        : describe(name + "[" + actual.indexOf(extra.get(0)) + "]", extra.get(0), missing.get(0));
+        : describe(
+            name + "[" + actual.indexOf(extra.getFirst()) + "]",
+            extra.getFirst(),
+            missing.getFirst());
   }
 
   /**
@@ -71,7 +74,7 @@ final class ValueDifference {
       List<Value> surplus,
       List<Value> others) {
     return others.isEmpty()
-        ? "%s %s %s".formatted(name, verb, format(surplus.get(0)))
+        ? "%s %s %s".formatted(name, verb, format(surplus.getFirst()))
         : "%s has length %d instead of %d".formatted(name, actual.size(), expected.size());
   }
 

@@ -44,7 +44,7 @@ final class CutLinkFault {
     List<Integer> writers = clients.subList(0, clients.size() / 2);
     List<Integer> readers = clients.subList(writers.size(), clients.size());
     network.settle();
-    workload.write(writers.get(0), random.fork());
+    workload.write(writers.getFirst(), random.fork());
     network.runUntil(workload::isIdle, OPERATION_TIME);
 
     long duplicatesDue = world.now() + DUPLICATE_DELAY;
@@ -68,9 +68,9 @@ final class CutLinkFault {
     long lastReadTime = duplicatesDue - LAST_READ_LEAD_TIME;
     network.runUntil(
         () -> writers.stream().anyMatch(workload::isIdle), network.timeUntil(lastReadTime));
-    workload.read(readers.get(0), random.fork());
+    workload.read(readers.getFirst(), random.fork());
     network.run(network.timeUntil(lastReadTime));
-    workload.read(readers.get(readers.size() - 1), random.fork());
+    workload.read(readers.getLast(), random.fork());
     network.run(OPERATION_TIME);
   }
 

@@ -36,7 +36,7 @@ record LongOutageCycle(SwarmNetwork network, SwarmFaults faults, SwarmWorkload w
     List<Integer> mainSide = concat(others, servedClients);
 
     network.partition(List.of(concat(List.of(server), strandedClients), mainSide));
-    workload.write(strandedClients.isEmpty() ? server : strandedClients.get(0), random.fork());
+    workload.write(strandedClients.isEmpty() ? server : strandedClients.getFirst(), random.fork());
     network.run(FIND_SERVER_MICROS);
     // Cut off the client too, because each retry could block another thread at the server.
     network.partition(List.of(List.of(server), strandedClients, mainSide));

@@ -17,7 +17,7 @@ final class RareMoments {
   private record Kind(
       String name, IntToDoubleFunction probabilityByCycle, Consumer<SwarmRandom> fault) {
     Kind(String name, double probability, Consumer<SwarmRandom> fault) {
-      this(name, cycle -> probability, fault);
+      this(name, _ -> probability, fault);
     }
   }
 

@@ -30,7 +30,7 @@ record SteadyReadsCycle(SwarmNetwork network, SwarmFaults faults, SwarmWorkload 
       return;
     }
     List<Integer> clients = random.sample(allClients, Math.min(allClients.size(), 1 + MAX_READERS));
-    int writer = clients.get(0);
+    int writer = clients.getFirst();
     List<Integer> readers = clients.subList(1, clients.size());
     network.addRule(new SlowServer(readers, random.between(MAX_DELAY / 2, MAX_DELAY)));
     for (int i = 0; i < WRITES; i++) {

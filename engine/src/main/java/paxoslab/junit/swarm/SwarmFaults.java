@@ -338,7 +338,7 @@ final class SwarmFaults {
    */
   void disconnect(int client, SwarmWorkload workload, SwarmRandom random) {
     if (clientsToDisconnect.size() + 1 < clients.size() && clientsToDisconnect.add(client)) {
-      network.addRule((m, choices) -> dropIfDisconnected(m));
+      network.addRule((m, _) -> dropIfDisconnected(m));
       workload.request(client, random);
     }
   }
@@ -373,7 +373,7 @@ final class SwarmFaults {
   private void clearRules() {
     network.clearRules();
     if (!clientsToDisconnect.isEmpty()) {
-      network.addRule((m, choices) -> dropIfDisconnected(m));
+      network.addRule((m, _) -> dropIfDisconnected(m));
     }
   }
 

@@ -40,7 +40,7 @@ public record BallotOrigin(FailedRun run) {
         || prepares.stream().anyMatch(send -> Messages.ballot(send.msg()) == wrong.n())) {
       return Optional.empty();
     }
-    List<Location> prepareStack = stackThatComputedBallot(prepares.get(prepares.size() - 1));
+    List<Location> prepareStack = stackThatComputedBallot(prepares.getLast());
     return stackThatComputedBallot(accept).stream()
         .filter(line -> !prepareStack.contains(line))
         .findFirst();

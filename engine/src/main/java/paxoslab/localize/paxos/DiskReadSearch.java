@@ -58,7 +58,7 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
         .eventsBefore(end, Restart.class)
         .filter(restart -> restart.peer() == finding.peer() && !restart.memory())
         .filter(restart -> restart.id() >= begin)
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .filter(restart -> run.blamedNodeReplay().turnStartedBy(restart.id()) >= 0) // Not scripted.
         .map(restart -> new DiskReadSearch(run, restart, replayReads(run, restart, end)));
   }
@@ -129,7 +129,7 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
     }
     Request<?> request =
         evidenceBeforeRestart(Reply.class)
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .flatMap(run.index::request)
             .map(TraceEvent.Send::msg)
             .orElse(null);

@@ -165,7 +165,7 @@ public record MisappliedOperation(
     if (!suspect.isRepeated()) {
       return withLine(finding, readStep(turn, suspect.seq()), line, Cause.WRITE_LEFT_OUT);
     }
-    String write = StoreText.request(suspect.operation().sends().get(0).msg());
+    String write = StoreText.request(suspect.operation().sends().getFirst().msg());
     String text =
         "%s applied %s again in instance %d".formatted(serverName(), write, suspect.seq());
     Finding.Step step = new Finding.Step(server.inputOf(turn).event(), text);
@@ -235,7 +235,7 @@ public record MisappliedOperation(
     if (getTurn <= turn || getTurn > MAX_TURN) {
       return Optional.empty();
     }
-    Location readLine = decisionsReadIn(turn).get(0).at();
+    Location readLine = decisionsReadIn(turn).getFirst().at();
     List<Location> linesOfGet = server.lines(getTurn);
     return server.lines(turn).stream()
         .dropWhile(line -> !line.withoutMethod().equals(readLine))

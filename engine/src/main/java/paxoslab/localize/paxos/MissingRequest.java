@@ -73,7 +73,7 @@ public final class MissingRequest {
         .filter(turn -> isIdle(peer.lastTurnEffects(peer.turnsUpTo(turn))))
         .mapToObj(turn -> Optional.ofNullable(peer.lineAfterWait(turn)))
         .flatMap(Optional::stream)
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   private boolean hasMissingType(TraceEvent timeout) {
@@ -95,7 +95,7 @@ public final class MissingRequest {
         .eventsBefore(finding.at() + 1, Send.class)
         .filter(
             send -> send.from() == finding.peer() && missingTypes.contains(send.msg().getClass()))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(send -> peer.turnStartedBy(send.cause()))
         .orElse(peer.turnCount());
   }
@@ -122,7 +122,7 @@ public final class MissingRequest {
                     && setsTimer(trial.effects())
                     && PeerReplay.sendsAnyOf(
                         missingTypes, peer.inversions().fireTimersAfter(trial))))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(trial -> trial.location().at());
   }
 

@@ -27,15 +27,15 @@ public record ServerReplay(PeerReplay server) {
     List<AgreeingPeers> environment = new ArrayList<>();
     server.replayIn(effects -> {
       environment.add(new AgreeingPeers(server.node(), effects, turns, key, decisions));
-      return environment.get(0);
+      return environment.getFirst();
     });
-    return environment.get(0).answer();
+    return environment.getFirst().answer();
   }
 
   /** The status calls that a store's server made to its peer, in each turn up to this one. */
   List<List<Effect.StatusCalled>> statusCallsByTurn(int lastTurn) {
     List<IsolatedPeer.Turn> turns = server.turnsUpTo(lastTurn);
-    turns.add(1, new IsolatedPeer.Turn(turns.get(0).nowMicros(), new Stimulus.Follow(0)));
+    turns.add(1, new IsolatedPeer.Turn(turns.getFirst().nowMicros(), new Stimulus.Follow(0)));
     // The inserted turn shifts all others by one.
     return server.replay(turns).stream().skip(1).map(ServerReplay::readsIn).toList();
   }
@@ -46,7 +46,7 @@ public record ServerReplay(PeerReplay server) {
         .flatMap(List::stream)
         .filter(read -> read.fate() == Fate.CHOSEN)
         .flatMap(read -> Stream.ofNullable(read.at()))
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   private static List<Effect.StatusCalled> readsIn(List<Effect> effects) {

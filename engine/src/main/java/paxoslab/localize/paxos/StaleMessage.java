@@ -148,7 +148,7 @@ public final class StaleMessage {
   }
 
   private static int lastOf(List<Integer> mins) {
-    return mins.get(mins.size() - 1);
+    return mins.getLast();
   }
 
   /** The result of min() after each turn. */

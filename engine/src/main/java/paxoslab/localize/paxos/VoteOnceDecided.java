@@ -157,7 +157,7 @@ public final class VoteOnceDecided {
     return peer.lastTurnEffects(turns(requests)).stream()
         .filter(Effect.SendReply.class::isInstance)
         .map(effect -> ((Effect.SendReply) effect).at())
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .orElse(null);
   }
 }

@@ -136,8 +136,8 @@ public final class WrongConditionSearch {
             .flatMap(trial -> Stream.ofNullable(trial.location().at()))
             .toList();
     return lines.stream()
-        .filter(line -> line.methodOrLine().equals(lines.get(0).methodOrLine()))
-        .reduce((earlier, later) -> later);
+        .filter(line -> line.methodOrLine().equals(lines.getFirst().methodOrLine()))
+        .reduce((_, later) -> later);
   }
 
   /** Blames the condition that let the proposer count a rejection or a timeout as a vote. */
@@ -167,7 +167,7 @@ public final class WrongConditionSearch {
   /** The condition that let the latest start launch another proposer for the same instance. */
   public Optional<Location> lineOfRivalProposer() {
     List<Integer> starts = startTurns(peer.turnCount() - 1);
-    int latest = starts.isEmpty() ? 0 : starts.get(starts.size() - 1);
+    int latest = starts.isEmpty() ? 0 : starts.getLast();
     return peer.inversions()
         .lastFixingConditionInFirstMethod(
             latest,
@@ -186,10 +186,7 @@ public final class WrongConditionSearch {
         ? Optional.empty()
         : peer.inversions()
             .lastFixingConditionInFirstMethod(
-                starts.get(starts.size() - 1),
-                violationTurn,
-                Effect.Located::entry,
-                this::avoidsConflict);
+                starts.getLast(), violationTurn, Effect.Located::entry, this::avoidsConflict);
   }
 
   /**

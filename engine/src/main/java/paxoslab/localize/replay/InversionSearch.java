@@ -149,7 +149,7 @@ public final class InversionSearch {
     List<Trial> trials = invertEachCondition(turn, lastTurn).toList();
     return lastFixingLine(
         trials.stream()
-            .filter(trial -> method(frameOf, trial).equals(method(frameOf, trials.get(0)))),
+            .filter(trial -> method(frameOf, trial).equals(method(frameOf, trials.getFirst()))),
         isCorrect);
   }
 
@@ -157,7 +157,7 @@ public final class InversionSearch {
       Stream<Trial> trials, Predicate<List<Effect>> isCorrect) {
     return trials
         .filter(trial -> isCorrect.test(trial.effects()))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(trial -> trial.location().at());
   }
 
@@ -169,7 +169,7 @@ public final class InversionSearch {
   /** Fires the timers that the peer set in a {@link Trial}, and returns the effects of the last. */
   public List<Effect> fireTimersAfter(Trial trial) {
     List<IsolatedPeer.Turn> turns = new ArrayList<>(trial.turns());
-    long now = turns.get(turns.size() - 1).nowMicros();
+    long now = turns.getLast().nowMicros();
     for (Effect effect : trial.effects()) {
       if (effect instanceof Effect.SetTimer set) {
         turns.add(new IsolatedPeer.Turn(now + set.micros(), new Stimulus.TimerFired(set.timer())));

@@ -114,7 +114,7 @@ public final class PeerReplay {
                         turns.stream(),
                         IntStream.range(0, MAX_PROBE_SYNCS)
                             .boxed()
-                            .flatMap(any -> endOfLastSync(past, nowMicros).stream()))
+                            .flatMap(_ -> endOfLastSync(past, nowMicros).stream()))
                     .iterator());
     return effects.stream()
         .skip(probeTurn)
@@ -127,7 +127,7 @@ public final class PeerReplay {
 
   private static Optional<IsolatedPeer.Turn> endOfLastSync(
       List<List<Effect>> past, long nowMicros) {
-    return past.get(past.size() - 1).stream()
+    return past.getLast().stream()
         .filter(Effect.DiskSync.class::isInstance)
         .findFirst()
         .map(sync ->
@@ -255,12 +255,11 @@ public final class PeerReplay {
   /** The effects of each turn, up to the first in which the peer's code fails. */
   public List<List<Effect>> replayUntilFault(List<IsolatedPeer.Turn> turns) {
     return run.replayAlone(
-        peer, past -> turns.stream().takeWhile(any -> !lastTurnFailed(past)).iterator());
+        peer, past -> turns.stream().takeWhile(_ -> !lastTurnFailed(past)).iterator());
   }
 
   private static boolean lastTurnFailed(List<List<Effect>> turns) {
-    return !turns.isEmpty()
-        && turns.get(turns.size() - 1).stream().anyMatch(Effect.Fault.class::isInstance);
+    return !turns.isEmpty() && turns.getLast().stream().anyMatch(Effect.Fault.class::isInstance);
   }
 
   /** Replays these turns, and returns all effects from the given turn on. */
@@ -293,7 +292,7 @@ public final class PeerReplay {
   /** Replays these turns, and returns the effects of the last one. */
   public List<Effect> lastTurnEffects(List<IsolatedPeer.Turn> turns) {
     List<List<Effect>> effects = replay(turns);
-    return effects.isEmpty() ? List.of() : effects.get(effects.size() - 1);
+    return effects.isEmpty() ? List.of() : effects.getLast();
   }
 
   /**
@@ -302,7 +301,7 @@ public final class PeerReplay {
    */
   public Optional<Effect.StatusIs> statusAfter(List<IsolatedPeer.Turn> before, int seq) {
     List<IsolatedPeer.Turn> turns = new ArrayList<>(before);
-    long nowMicros = before.get(before.size() - 1).nowMicros();
+    long nowMicros = before.getLast().nowMicros();
     turns.add(new IsolatedPeer.Turn(nowMicros, new Stimulus.Ask(Stimulus.Scope.EVERYTHING)));
     Effect.StatusIs latest = null;
     for (List<Effect> effects : replayUntilFault(turns)) {

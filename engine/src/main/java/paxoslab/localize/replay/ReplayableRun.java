@@ -21,6 +21,6 @@ public interface ReplayableRun {
 
   /** Replays a node alone: the effects of each of its turns. */
   default List<List<Effect>> replayAlone(int node, List<IsolatedPeer.Turn> turns) {
-    return replayAlone(node, effects -> turns.iterator());
+    return replayAlone(node, _ -> turns.iterator());
   }
 }

@@ -66,7 +66,7 @@ public final class LessonFilter implements PostDiscoveryFilter {
         ownIds = OwnLessons.load(ProjectRoot.ofProcess()).stream().map(LessonMethod::id).toList();
       }
       return ownIds.contains(method.getAnnotation(Lesson.class).id());
-    } catch (SolutionException e) {
+    } catch (SolutionException _) {
       return true; // CourseLessons hits the same error, and reports it.
     }
   }

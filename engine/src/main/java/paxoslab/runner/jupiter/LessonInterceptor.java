@@ -42,7 +42,7 @@ public final class LessonInterceptor implements InvocationInterceptor {
         context
             .getRoot()
             .getStore(NAMESPACE)
-            .computeIfAbsent(LabStart.class, key -> LabStart.now(), LabStart.class)
+            .computeIfAbsent(LabStart.class, _ -> LabStart.now(), LabStart.class)
             .session();
     LessonMethod lesson = LessonMethod.of(method.getExecutable());
     Assumptions.assumeTrue(session.plays(lesson), "another test's trace is being replayed");

@@ -18,7 +18,7 @@ public final class LessonNames extends DisplayNameGenerator.Standard {
     }
     try {
       return LessonMethod.of(method).displayName();
-    } catch (IllegalArgumentException e) {
+    } catch (IllegalArgumentException _) {
       // The test fails with this error when it runs. Here it would stop all other tests too.
       return method.getAnnotation(Lesson.class).id() + " " + method.getName();
     }

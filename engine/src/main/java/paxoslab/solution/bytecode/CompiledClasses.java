@@ -97,7 +97,7 @@ public final class CompiledClasses {
     for (UnprovedField field : unprovedFields()) {
       if (field.change() == null) {
         byFile
-            .computeIfAbsent(Lines.fileOf(field.owner()), file -> new ArrayList<>())
+            .computeIfAbsent(Lines.fileOf(field.owner()), _ -> new ArrayList<>())
             .add(field.describe());
       }
     }
@@ -143,7 +143,7 @@ public final class CompiledClasses {
       Map<String, byte[]> steppable =
           rewriteAll(student, new ClassRewriter(student, /* stops= */ true));
       AtomicInteger nextMutationPoint = new AtomicInteger();
-      steppable.replaceAll((type, bytes) ->
+      steppable.replaceAll((_, bytes) ->
           MutationPoints.instrument(BranchInstrumenter.instrument(bytes), nextMutationPoint));
       return steppable;
     };

@@ -89,7 +89,7 @@ final class FieldChanges {
   }
 
   private void addCall(String method, Call call) {
-    calls.computeIfAbsent(method, unused -> new ArrayList<>()).add(call);
+    calls.computeIfAbsent(method, _ -> new ArrayList<>()).add(call);
   }
 
   Optional<Site> first(FieldNode field) {

@@ -31,7 +31,7 @@ final class FieldUses {
             Map<FieldNode, List<Site>> index = isWrite(use) ? writes : reads;
             Site site = new Site(node, method, use);
             for (FieldNode field : resolve(use)) {
-              index.computeIfAbsent(field, unused -> new ArrayList<>()).add(site);
+              index.computeIfAbsent(field, _ -> new ArrayList<>()).add(site);
             }
           }
         }

@@ -25,7 +25,7 @@ final class JdkClasses {
               /* initialize= */ false,
               ClassLoader.getPlatformClassLoader());
       return type.isArray() ? Optional.empty() : Optional.of(outline(type));
-    } catch (ClassNotFoundException e) {
+    } catch (ClassNotFoundException _) {
       return Optional.empty();
     }
   }

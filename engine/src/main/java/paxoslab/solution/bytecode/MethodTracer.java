@@ -225,7 +225,7 @@ final class MethodTracer {
   /** Reports a store into a field or array. Its first operand is the object that changes. */
   private void traceStore(AbstractInsnNode insn, Type... operands) {
     List<Integer> slots = saveOperands(insn, operands);
-    reportWrite(insn, slots.get(0));
+    reportWrite(insn, slots.getFirst());
   }
 
   /** Reports the value that an instruction leaves on the stack, unless the code discards it. */
@@ -345,10 +345,10 @@ final class MethodTracer {
     } else if (JdkSideEffects.returnsView(call)) {
       MethodNode snippet = snippetAt(codeAfter, call);
       snippet.visitInsn(Opcodes.DUP);
-      snippet.visitVarInsn(Opcodes.ALOAD, slots.get(0));
+      snippet.visitVarInsn(Opcodes.ALOAD, slots.getFirst());
       callHook(snippet, "derived", "(Ljava/lang/Object;Ljava/lang/Object;)V");
     } else {
-      reportWrite(call, slots.get(0));
+      reportWrite(call, slots.getFirst());
     }
   }
 
@@ -388,7 +388,7 @@ final class MethodTracer {
 
   private static MethodNode snippetAt(
       Map<AbstractInsnNode, MethodNode> snippets, AbstractInsnNode insn) {
-    return snippets.computeIfAbsent(insn, unused -> new MethodNode());
+    return snippets.computeIfAbsent(insn, _ -> new MethodNode());
   }
 
   private static GeneratorAdapter generator(MethodNode snippet) {

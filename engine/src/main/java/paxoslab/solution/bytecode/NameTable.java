@@ -20,9 +20,9 @@ final class NameTable {
     for (String line : table.lines().toList()) {
       List<String> words = Arrays.asList(line.strip().split(" ", -1));
       if (words.size() == 1) {
-        names.add(words.get(0));
+        names.add(words.getFirst());
       }
-      words.stream().skip(1).forEach(word -> names.add(words.get(0) + word));
+      words.stream().skip(1).forEach(word -> names.add(words.getFirst() + word));
     }
     return names;
   }

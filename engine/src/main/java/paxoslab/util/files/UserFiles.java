@@ -77,7 +77,9 @@ public final class UserFiles {
       lines.add(
           "moved %s%s to %s, because a file without a record may be yours"
               .formatted(
-                  formatPath.apply(unrecorded.get(0)), more, formatPath.apply(setAsideFolder())));
+                  formatPath.apply(unrecorded.getFirst()),
+                  more,
+                  formatPath.apply(setAsideFolder())));
     }
     return lines;
   }

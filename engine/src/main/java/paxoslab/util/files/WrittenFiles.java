@@ -265,7 +265,7 @@ public final class WrittenFiles {
         }
         entries.add(new Entry(fields.group(1), fields.group(2)));
       }
-    } catch (CharacterCodingException | InvalidPathException e) {
+    } catch (CharacterCodingException | InvalidPathException _) {
       return ignoreDamagedManifest();
     }
     return entries;

@@ -37,8 +37,8 @@ class BallotBookTest {
     List<Ballot> ballots = List.copyOf(after(built).instance(0).ballots());
 
     assertThat(ballots).extracting(ballot -> ballot.number).containsExactly(3, 5);
-    assertThat(ballots.get(0).rounds().get(0).replies()).hasSize(4);
-    Round later = ballots.get(1).rounds().get(0);
+    assertThat(ballots.get(0).rounds().getFirst().replies()).hasSize(4);
+    Round later = ballots.get(1).rounds().getFirst();
     assertThat(later.asksItself()).isFalse();
     assertThat(later.promises)
         .extracting(Round.PromiseGot::acceptor, Round.PromiseGot::na)

@@ -15,13 +15,13 @@ class LivelockDetectorTest {
   /** The number of rejected rounds after which the limit was reached, or -1. */
   private int endsAfter(boolean able) {
     Trace trace = run.trace();
-    Checks checks = new Checks(trace.header(), finding -> {});
+    Checks checks = new Checks(trace.header(), _ -> {});
     LivelockDetector lost = new LivelockDetector();
     int replies = 0;
     for (TraceEvent event : trace.events()) {
       checks.on(event);
       replies += event instanceof TraceEvent.DeliverReply ? 1 : 0;
-      if (lost.reachesLimit(event, checks.book(), peer -> able)) {
+      if (lost.reachesLimit(event, checks.book(), _ -> able)) {
         return replies;
       }
     }

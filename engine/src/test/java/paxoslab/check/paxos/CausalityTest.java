@@ -32,7 +32,7 @@ class CausalityTest {
 
   private String only() {
     assertThat(findings()).hasSize(1).allMatch(f -> f.ruleId().equals("no-telepathy"));
-    return findings().get(0).text();
+    return findings().getFirst().text();
   }
 
   @Test

@@ -118,7 +118,7 @@ class CrashExplainerTest {
     int prepare = run.sendPrepare(2, 1, 5);
     run.deliver(prepare).promise(prepare, 3, null);
 
-    Finding found = run.findings().get(0);
+    Finding found = run.findings().getFirst();
 
     assertThat(found.text())
         .isEqualTo(
@@ -299,7 +299,7 @@ class CrashExplainerTest {
     run.kill(1).restart(1).prepare(2, 1, 5, 3, "a").prepare(2, 2, 5).sendAccept(2, 2, 5, "b");
 
     assertThat(run.broken()).containsExactly("value-adopted");
-    assertThat(CrashExplainer.hasPersistenceCause(run.findings().get(0))).isFalse();
+    assertThat(CrashExplainer.hasPersistenceCause(run.findings().getFirst())).isFalse();
   }
 
   /** It had written its promise, so "nothing" would be wrong. */

@@ -40,7 +40,7 @@ class ChosenWritesTest {
 
   @Test
   void operationWhoseIdsAreInANestedRecordIsRecognized() {
-    Value id = ((Value.Struct) batch("c0")).fields().get(0).value();
+    Value id = ((Value.Struct) batch("c0")).fields().getFirst().value();
     Value put =
         new Value.Struct(
             "Put",
@@ -53,7 +53,7 @@ class ChosenWritesTest {
   private Optional<ChosenWrites> writesBeforeLastOperation() {
     StoreOperationIndex index =
         StoreOperationIndex.of(TraceBuilder.peers(1).trace().header(), events);
-    return ChosenWrites.before(index.operations().get(index.operations().size() - 1), index);
+    return ChosenWrites.before(index.operations().getLast(), index);
   }
 
   private void choose(int seq, String... clients) {

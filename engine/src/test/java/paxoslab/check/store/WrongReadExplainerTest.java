@@ -278,7 +278,7 @@ class WrongReadExplainerTest {
 
   private String history() {
     Trace run = checked();
-    Finding wrong = run.findings().get(run.findings().size() - 1);
+    Finding wrong = run.findings().getLast();
     String text = Explanation.of(wrong, run, new Heading("K00", "", "", 1)).text();
     return text.substring(text.indexOf("  Log  "));
   }

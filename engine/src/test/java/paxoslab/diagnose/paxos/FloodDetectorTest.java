@@ -31,8 +31,7 @@ class FloodDetectorTest {
       send(1, new PrepareArgs(i / 2, 3));
     }
 
-    assertThat(
-            FloodDetector.detect(events, 1, send -> true, peer -> "p" + peer).orElseThrow().text())
+    assertThat(FloodDetector.detect(events, 1, _ -> true, peer -> "p" + peer).orElseThrow().text())
         .isEqualTo(
             "p1 sent 12 PrepareArgs requests from event 1 on,"
                 + " 9 of which it had sent to the same peer before");
@@ -41,7 +40,7 @@ class FloodDetectorTest {
                 .orElseThrow()
                 .peer())
         .isZero();
-    assertThat(FloodDetector.detect(events, events.size(), send -> true, peer -> "p" + peer))
+    assertThat(FloodDetector.detect(events, events.size(), _ -> true, peer -> "p" + peer))
         .isEmpty();
   }
 
@@ -50,8 +49,7 @@ class FloodDetectorTest {
     send(0, new SeqArgs(0, 1));
     send(0, new SeqArgs(0, 1));
 
-    assertThat(
-            FloodDetector.detect(events, 1, send -> true, peer -> "p" + peer).orElseThrow().text())
+    assertThat(FloodDetector.detect(events, 1, _ -> true, peer -> "p" + peer).orElseThrow().text())
         .contains(", 1 of which");
   }
 
@@ -61,8 +59,7 @@ class FloodDetectorTest {
       events.add(new TraceEvent.Send(to, 0, to, 0, to, new SeqArgs(0, 1), TraceEvent.NONE, null));
     }
 
-    assertThat(
-            FloodDetector.detect(events, 0, send -> true, peer -> "p" + peer).orElseThrow().text())
+    assertThat(FloodDetector.detect(events, 0, _ -> true, peer -> "p" + peer).orElseThrow().text())
         .contains("3 SeqArgs", "none")
         .doesNotContain("different");
   }
@@ -74,8 +71,7 @@ class FloodDetectorTest {
       send(0, new LabRequest(new Value.Struct(type, List.of())));
     }
 
-    assertThat(
-            FloodDetector.detect(events, 0, send -> true, peer -> "s" + peer).orElseThrow().text())
+    assertThat(FloodDetector.detect(events, 0, _ -> true, peer -> "s" + peer).orElseThrow().text())
         .startsWith("s0 sent 4 EntriesArgs requests");
   }
 
@@ -96,7 +92,7 @@ class FloodDetectorTest {
     send(0, new PrepareArgs(4, 15), 3);
     send(0, new PrepareArgs(4, 18), 6);
 
-    Diagnosis why = FloodDetector.detect(events, 0, send -> true, peer -> "s" + peer).orElseThrow();
+    Diagnosis why = FloodDetector.detect(events, 0, _ -> true, peer -> "s" + peer).orElseThrow();
     assertThat(why.text())
         .isEqualTo(
             "s0 seems to run several proposers for instance 4. The requests that follow from at"
@@ -119,8 +115,7 @@ class FloodDetectorTest {
       send(0, new PrepareArgs(4, 2), 7);
     }
 
-    assertThat(
-            FloodDetector.detect(events, 0, send -> true, peer -> "s" + peer).orElseThrow().text())
+    assertThat(FloodDetector.detect(events, 0, _ -> true, peer -> "s" + peer).orElseThrow().text())
         .contains("follow from at least 2 calls of start");
   }
 
@@ -134,7 +129,7 @@ class FloodDetectorTest {
     }
     send(0, new PrepareArgs(4, 6), 0);
 
-    Diagnosis why = FloodDetector.detect(events, 0, send -> true, peer -> "s" + peer).orElseThrow();
+    Diagnosis why = FloodDetector.detect(events, 0, _ -> true, peer -> "s" + peer).orElseThrow();
     assertThat(why.evidence()).containsExactly(0, 3, 5);
     assertThat(why.steps()).extracting(Finding.Step::event).containsExactly(0, 3, 5);
   }
@@ -151,8 +146,7 @@ class FloodDetectorTest {
       send(0, new PrepareArgs(4, 3 * i), 0);
     }
 
-    assertThat(
-            FloodDetector.detect(events, 0, send -> true, peer -> "s" + peer).orElseThrow().cause())
+    assertThat(FloodDetector.detect(events, 0, _ -> true, peer -> "s" + peer).orElseThrow().cause())
         .isEqualTo(Cause.FLOOD);
   }
 

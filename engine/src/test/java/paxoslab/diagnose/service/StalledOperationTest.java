@@ -275,7 +275,7 @@ class StalledOperationTest {
   private void waits(int node, State state, long millis, String line, Integer... calls) {
     String handles = node == C0 ? null : "AppendArgs";
     tasks
-        .computeIfAbsent(node, unused -> new ArrayList<>())
+        .computeIfAbsent(node, _ -> new ArrayList<>())
         .add(
             new TaskSnapshot(
                 handles,

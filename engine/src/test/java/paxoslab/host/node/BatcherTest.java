@@ -56,8 +56,7 @@ class BatcherTest {
 
   /** A batcher calls only {@link Env#await}. */
   private Env env() {
-    InvocationHandler handler =
-        (proxy, method, arguments) -> await((CompletableFuture<?>) arguments[0]);
+    InvocationHandler handler = (_, _, arguments) -> await((CompletableFuture<?>) arguments[0]);
     return (Env)
         Proxy.newProxyInstance(Env.class.getClassLoader(), new Class<?>[] {Env.class}, handler);
   }

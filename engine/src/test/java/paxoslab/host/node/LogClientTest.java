@@ -69,7 +69,7 @@ class LogClientTest {
 
   private Env env() {
     InvocationHandler handler =
-        (proxy, method, arguments) ->
+        (_, method, arguments) ->
             method.getName().equals("now") ? now : call((String) arguments[0]);
     return (Env)
         Proxy.newProxyInstance(Env.class.getClassLoader(), new Class<?>[] {Env.class}, handler);

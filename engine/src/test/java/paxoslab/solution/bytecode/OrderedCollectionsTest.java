@@ -135,7 +135,7 @@ class OrderedCollectionsTest {
         () -> set.add(null),
         () -> set.remove(-5),
         () -> set.addAll(List.of()),
-        () -> set.removeIf(element -> false));
+        () -> set.removeIf(_ -> false));
   }
 
   private static List<Supplier<Object>> uses(Map<?, ?> map) {

@@ -74,8 +74,8 @@ class SuspectScanTest {
                 List<Suspect> here =
                     suspects.stream().filter(s -> s.at().toString().equals(at)).toList();
                 assertThat(here).hasSize(1);
-                assertThat(here.get(0).what()).contains(row.says);
-                assertThat(here.get(0).remedy()).isNotBlank();
+                assertThat(here.getFirst().what()).contains(row.says);
+                assertThat(here.getFirst().remedy()).isNotBlank();
               }));
     }
     return tests.stream();
@@ -95,7 +95,7 @@ class SuspectScanTest {
 
   @Test
   void suspectIsPrintedWithItsLineReasonAndRemedy() {
-    assertThat(suspects(List.of("o.hashCode()")).get(0))
+    assertThat(suspects(List.of("o.hashCode()")).getFirst())
         .hasToString(
             "Code.java:3: the default hash code of an object differs from run to run; number the"
                 + " objects yourself");

@@ -113,7 +113,7 @@ public final class ClusterBench implements Workload {
 
   private static NodeCard card(int lane) {
     List<NodeCard.Button> buttons = List.of(new NodeCard.Button("Crash", () -> {}));
-    return new NodeCard(lane, buttons, buttons, 0, Set.of(), row -> {}, path -> {});
+    return new NodeCard(lane, buttons, buttons, 0, Set.of(), _ -> {}, _ -> {});
   }
 
   /** Times the second round only, because a real window is warmed up. */

@@ -75,7 +75,7 @@ public final class WindowBench implements Workload {
     Stopwatch watch = new Stopwatch();
     TraceFile recorded = TraceFile.open(file);
     Timeline run = new Timeline(recorded.trace(), Notes.of(file, recorded));
-    new RunExporter(run, SnapshotOptions.DEFAULT).write(code, ExportKind.HTML, page, percent -> {});
+    new RunExporter(run, SnapshotOptions.DEFAULT).write(code, ExportKind.HTML, page, _ -> {});
     return watch.figure("exporting the slowest gallery run", watch.cpuSeconds(), "CPU-s", "5");
   }
 
@@ -86,7 +86,7 @@ public final class WindowBench implements Workload {
         lines.stream().map(line -> JsonParser.parseString(line).getAsJsonObject());
     List<JsonObject> recorded = json.filter(event -> event.has("id")).toList();
     long durationMicros = recorded.getLast().get("t").getAsLong() + 1;
-    List<String> all = new ArrayList<>(List.of(lines.get(0)));
+    List<String> all = new ArrayList<>(List.of(lines.getFirst()));
     for (int i = 0; i < events; i++) {
       JsonObject event = recorded.get(i % recorded.size()).deepCopy();
       int round = i / recorded.size();

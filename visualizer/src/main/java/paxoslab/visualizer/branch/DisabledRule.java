@@ -42,7 +42,7 @@ public record DisabledRule(String rule, String fault, List<String> steps) {
    */
   private static DisabledRule parse(String paragraph) {
     List<String> lines = paragraph.lines().map(String::strip).toList();
-    String[] ruleAndFault = lines.get(0).split(" ", -1);
+    String[] ruleAndFault = lines.getFirst().split(" ", -1);
     return new DisabledRule(ruleAndFault[0], ruleAndFault[1], lines.subList(1, lines.size()));
   }
 

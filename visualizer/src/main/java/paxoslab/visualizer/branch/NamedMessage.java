@@ -70,11 +70,11 @@ public record NamedMessage(int note, InFlightMessage message) {
   public static NamedMessage offeredAt(int index, List<NamedMessage> named) {
     return named.stream()
         .filter(candidate -> candidate.note <= index)
-        .reduce(named.get(0), (earlier, later) -> later);
+        .reduce(named.getFirst(), (_, later) -> later);
   }
 
   /** The index of the event after which its fate is chosen. */
   public int decisionIndex() {
-    return message.fates().get(0).lastSharedEvent();
+    return message.fates().getFirst().lastSharedEvent();
   }
 }

@@ -70,7 +70,7 @@ final class OutcomeEventSelector {
     // Some invariants list the events that prove their violation. A run with lecture notes ignores
     // that list.
     BitSet proof =
-        run.trace().failure().flatMap(any -> EventSelection.of(run).proofSteps()).orElse(null);
+        run.trace().failure().flatMap(_ -> EventSelection.of(run).proofSteps()).orElse(null);
     BitSet kept =
         proof != null && LectureStops.of(run).notes().isEmpty()
             ? extendProof(proof)

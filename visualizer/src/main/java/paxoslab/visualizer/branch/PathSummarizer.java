@@ -96,7 +96,7 @@ final class PathSummarizer {
 
     // Buggy steps are drawn red. With two chosen values, all are candidates, narrowed below.
     Predicate<Integer> isBuggy =
-        ProofPoint.wrongStepFilter(violation, run).or(i -> twoValuesChosen);
+        ProofPoint.wrongStepFilter(violation, run).or(_ -> twoValuesChosen);
     Set<Integer> buggySteps = Set.copyOf(captions.keySet().stream().filter(isBuggy).toList());
     if (twoValuesChosen || Milestone.choosesTwice(otherPath.run())) {
       RunSummary.addDecisions(captions, run, /* divergence= */ 0);
@@ -275,7 +275,7 @@ final class PathSummarizer {
   private void addElectionOfOtherRun(Map<Integer, String> captions) {
     otherPath
         .lastElection()
-        .filter(any -> otherPath.retryIfSlowerThan(path).isPresent())
+        .filter(_ -> otherPath.retryIfSlowerThan(path).isPresent())
         .map(election -> path.withGoal(election.key()).goal())
         .ifPresent(
             election -> addWithTime(captions, election.index(), election.detailedSentence()));

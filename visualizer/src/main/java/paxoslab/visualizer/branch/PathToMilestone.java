@@ -149,7 +149,7 @@ record PathToMilestone(
 
   /** The request sent after a timeout, if this path is slower than the other. */
   Optional<Arrow> retryIfSlowerThan(PathToMilestone other) {
-    return requestAfterTimeout().filter(any -> delayComparedTo(other) > 0);
+    return requestAfterTimeout().filter(_ -> delayComparedTo(other) > 0);
   }
 
   /**
@@ -243,14 +243,13 @@ record PathToMilestone(
         .filter(milestone -> goal != null && milestone.index() < goal.index())
         .filter(
             milestone -> Roles.of(run).leadershipStarts(run).anyMatch(i -> i == milestone.index()))
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   /** In Paxos without a store, the last proposal that leads to the goal. */
   Optional<Proposal> proposal() {
     Stream<Arrow> all = run.isPaxosAlone() ? messagesToGoal().stream() : Stream.empty();
-    return all.flatMap(arrow -> Proposal.at(arrow.start(), run).stream())
-        .reduce((first, last) -> last);
+    return all.flatMap(arrow -> Proposal.at(arrow.start(), run).stream()).reduce((_, last) -> last);
   }
 
   /** A peer's first proposal after the divergence. */

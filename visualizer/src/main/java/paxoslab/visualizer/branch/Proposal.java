@@ -88,7 +88,7 @@ record Proposal(Timeline run, int index, AcceptArgs accept, List<Arrow> reports)
         .filter(arrow ->
             run.carries(arrow.start()) instanceof PrepareReply reply
                 && accept.v().equals(reply.va()))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(promise -> run.laneName(promise.from()));
   }
 

@@ -97,7 +97,7 @@ public record RecordedWhatIfs(Optional<WhatIf> tree, List<String> problems) {
     }
     TraceReader.Result result = TraceReader.read(file);
     if (!result.warnings().isEmpty()) {
-      throw new IOException(result.warnings().get(0));
+      throw new IOException(result.warnings().getFirst());
     }
     if (!checksum(lecture).equals(result.trace().header().params().get(CHECKSUM_PARAMETER))) {
       throw new IOException("the run has changed");

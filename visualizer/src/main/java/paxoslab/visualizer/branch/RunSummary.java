@@ -85,7 +85,7 @@ public record RunSummary(
    * step completes a majority.
    */
   static void addDecisions(Map<Integer, String> captions, Timeline run, int divergence) {
-    captions.replaceAll((index, caption) -> Sentence.of(caption).text());
+    captions.replaceAll((_, caption) -> Sentence.of(caption).text());
     for (Milestone decision : Milestone.decisions(run, 0)) {
       int decidedAt = decision.index();
       Predicate<Integer> isInSameStep =
@@ -134,7 +134,7 @@ public record RunSummary(
         captions.put(step.index(), caption);
       }
     }
-    int earliestBug = isLecture ? other.steps.get(0).index() + 1 : 0;
+    int earliestBug = isLecture ? other.steps.getFirst().index() + 1 : 0;
     List<Integer> firstBuggyStep =
         other.buggyEvents.stream()
             .filter(index -> index >= earliestBug && index < divergence)

@@ -32,7 +32,7 @@ public interface Scenario {
     try {
       return Set.of(Scope.SCENARIO, LiveRun.SCENARIO).contains(header.scenario())
           || Assignment.of(header, root).lesson(header.scenario(), root).isPresent();
-    } catch (SolutionException labIsMissing) {
+    } catch (SolutionException _) {
       return false;
     }
   }
@@ -48,9 +48,8 @@ public interface Scenario {
               placement,
               (pool, hosts) ->
                   isLive
-                      ? LiveRun.replay(solution, pool, hosts, recorded, (stimulus, next) -> {})
-                      : ScheduleRunner.replay(
-                          solution, pool, hosts, recorded, (stimulus, next) -> {}));
+                      ? LiveRun.replay(solution, pool, hosts, recorded, (_, _) -> {})
+                      : ScheduleRunner.replay(solution, pool, hosts, recorded, (_, _) -> {}));
     }
     Path root = ProjectRoot.ofProcess();
     Optional<LessonMethod> test = Assignment.of(header, root).lesson(header.scenario(), root);

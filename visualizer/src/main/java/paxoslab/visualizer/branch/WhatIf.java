@@ -167,7 +167,7 @@ public final class WhatIf {
 
   /** The root of the tree. */
   public Branch original() {
-    return branches.get(0);
+    return branches.getFirst();
   }
 
   /** All runs in depth-first order, with siblings in order of creation. */
@@ -226,7 +226,7 @@ public final class WhatIf {
   public static WhatIf startManualRun(Solution solution, int peers) throws NoWhatIfException {
     if (!solution.refusals().isEmpty()) {
       throw new NoWhatIfException(
-          "No live run: " + solution.name() + " is rejected: " + solution.refusals().get(0));
+          "No live run: " + solution.name() + " is rejected: " + solution.refusals().getFirst());
     }
     return of(Scenario.runWithPool(pool -> LiveRun.begin(solution, pool, peers)), solution);
   }

@@ -100,16 +100,16 @@ public record WhatIfChange(
     Map<String, Long> edits = new LinkedHashMap<>();
     for (InFlightMessage inFlight : messages) {
       int extraMicros = messages.indexOf(inFlight);
-      WhatIfChange delivery = inFlight.fates().get(0);
+      WhatIfChange delivery = inFlight.fates().getFirst();
       // A delivery's only nonzero edit is the message's latency.
       delivery
           .choices()
           .forEach((key, value) -> edits.put(key, value == 0 ? 0 : value + extraMicros));
     }
     String text =
-        messages.size() == 1 ? messages.get(0).text() : "all " + messages.size() + " messages";
+        messages.size() == 1 ? messages.getFirst().text() : "all " + messages.size() + " messages";
     return atEndOf(
-        run, Kind.DELIVER, text, messages.size() == 1 ? messages.get(0).spoken() : text, edits);
+        run, Kind.DELIVER, text, messages.size() == 1 ? messages.getFirst().spoken() : text, edits);
   }
 
   /** A copy that also advances a manual run to a virtual time in microseconds. */

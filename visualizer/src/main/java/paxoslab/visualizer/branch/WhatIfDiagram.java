@@ -143,7 +143,7 @@ public record WhatIfDiagram(int last, Content.WhatIf content) {
     Predicate<Integer> isBuggy =
         Findings.mainViolation(run.trace())
             .map(violation -> ProofPoint.wrongStepFilter(violation, run))
-            .orElse(i -> true);
+            .orElse(_ -> true);
     return Set.copyOf(proof.stream().filter(isBuggy).toList());
   }
 

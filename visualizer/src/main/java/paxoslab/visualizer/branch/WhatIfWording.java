@@ -237,7 +237,7 @@ final class WhatIfWording {
       return Optional.of("Agreement holds: only one value is chosen.");
     }
     return decisions.equals(decisionsInInstance(parent))
-        ? Optional.of("In both runs, " + decisions.get(0) + ".")
+        ? Optional.of("In both runs, " + decisions.getFirst() + ".")
         : Optional.empty();
   }
 

@@ -158,7 +158,7 @@ final class CardMarks {
           nextFirstRow == 0 ? "↑ back to the top" : "↓ " + (maxFirstRow - firstRow) + " more";
       Point at = new Point(line.x() + INDENT, line.y() + ROW_HEIGHT / 2);
       pen.text(link, at, Pen.SMALL, pen.theme.muted(), Pen.LEFT);
-      buttons.add(new HitArea<>(line, () -> card.scroll().accept(position -> nextFirstRow)));
+      buttons.add(new HitArea<>(line, () -> card.scroll().accept(_ -> nextFirstRow)));
     }
     DoubleConsumer scroller =
         pixels -> card.scroll().accept(position -> scrolledPosition(position, pixels, maxFirstRow));

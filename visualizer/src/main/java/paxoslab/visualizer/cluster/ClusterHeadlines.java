@@ -100,7 +100,7 @@ public final class ClusterHeadlines {
       return run.cuts().stream()
           .filter(cut -> cut.start() == index)
           .findFirst()
-          .map(cut -> cut.words(run, any -> true))
+          .map(cut -> cut.words(run, _ -> true))
           .filter(text -> !text.isEmpty());
     } else if (event instanceof TraceEvent.Drop drop && drop.why() == TraceEvent.Why.LOSS) {
       Optional<Arrow> lost = run.arrows().leaving(run.sent(index)).findFirst();

@@ -71,7 +71,7 @@ record Majority(
     for (int i = first.event(); i < run.size(); i++) {
       for (Arrow reply : run.arrows().ending(i).filter(Arrow::isHeard).toList()) {
         Set<Integer> repliers =
-            repliersByProposer.computeIfAbsent(reply.to(), any -> new TreeSet<>());
+            repliersByProposer.computeIfAbsent(reply.to(), _ -> new TreeSet<>());
         if (reply.start() > first.event()
             && run.carries(reply.start()) instanceof AcceptReply
             && Acceptors.of(run).instance(reply.start()) == first.instance()

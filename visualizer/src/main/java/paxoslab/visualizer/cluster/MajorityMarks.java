@@ -128,7 +128,7 @@ final class MajorityMarks {
    */
   private boolean isInGroupAndPosition(Majority majority, int lane, int position) {
     return majority.position() == position
-        && run.group(majority.members().get(0)).equals(run.group(lane));
+        && run.group(majority.members().getFirst()).equals(run.group(lane));
   }
 
   private boolean shareGroupAndPosition(Majority majority, Majority other) {
@@ -168,7 +168,7 @@ final class MajorityMarks {
   }
 
   private int colour(Majority majority, Pen pen) {
-    if (choosesSecondValue(majority, shown.get(0))) {
+    if (choosesSecondValue(majority, shown.getFirst())) {
       return pen.theme.violation();
     }
     return majority.choosesValue() ? pen.theme.decided() : pen.theme.prepare();
@@ -182,9 +182,9 @@ final class MajorityMarks {
     for (Majority majority : shown) {
       List<Point> corners = majority.members().stream().map(ring::centreOf).toList();
       // The second is narrower, so that both show even if they have the same members.
-      double radius = ring.radius(majority.members().get(0)) + 13 - 7 * shown.indexOf(majority);
+      double radius = ring.radius(majority.members().getFirst()) + 13 - 7 * shown.indexOf(majority);
       if (corners.size() == 1) {
-        pen.disc(corners.get(0), radius, tint(majority, pen));
+        pen.disc(corners.getFirst(), radius, tint(majority, pen));
       } else {
         // Draw one path, because overlapping translucent shapes would be darker. It also runs from
         // each server to the middle, to fill the inside.
@@ -250,7 +250,7 @@ final class MajorityMarks {
       return "A majority has " + (run.hasBallots() ? "promised" : "replied") + where;
     }
     String claim = majority.quotedValue() + " is chosen" + where;
-    return choosesSecondValue(majority, shown.get(0)) ? claim + " too" : claim;
+    return choosesSecondValue(majority, shown.getFirst()) ? claim + " too" : claim;
   }
 
   private String memberNames(Majority majority) {

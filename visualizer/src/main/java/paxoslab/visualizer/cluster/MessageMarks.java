@@ -131,7 +131,7 @@ final class MessageMarks {
 
   /** Puts a numbered disc before a message's label. */
   void addNumber(Arrow arrow, int number) {
-    numbers.computeIfAbsent(arrow, any -> new ArrayList<>()).add(number);
+    numbers.computeIfAbsent(arrow, _ -> new ArrayList<>()).add(number);
   }
 
   private List<Integer> numbers(Flight flight) {

@@ -231,7 +231,7 @@ record NodeMarks(
     RunAnimation.Wait wait =
         waits.stream()
             .filter(anyWait -> anyWait.lane() == lane)
-            .reduce((first, last) -> last)
+            .reduce((_, last) -> last)
             .orElse(null);
     if (wait != null) {
       double remainingMicros = wait.end() - now.micros();

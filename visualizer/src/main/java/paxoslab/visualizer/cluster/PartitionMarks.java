@@ -76,7 +76,7 @@ final class PartitionMarks {
     }
     // Of two equal sides, the one that the captions call cut off gets the tint.
     for (Cut cut : cuts) {
-      sides.sort(Comparator.comparing(side -> cut.cutOff(run).contains(side.get(0))));
+      sides.sort(Comparator.comparing(side -> cut.cutOff(run).contains(side.getFirst())));
     }
     sides.sort(
         Comparator.comparing(side -> -side.stream().filter(lane -> !run.isClient(lane)).count()));
@@ -175,14 +175,14 @@ final class PartitionMarks {
         borderEnds.add(end);
       }
     }
-    pen.area(tinted, tint(sides.get(1).get(0)));
+    pen.area(tinted, tint(sides.get(1).getFirst()));
     pen.path(borderEnds, BORDER_WIDTH, pen.theme.muted());
   }
 
   /** Paints the side's shape twice, first slightly larger, which leaves an outline. */
   private void drawFence(List<Integer> side) {
     surround(side, BORDER_WIDTH, pen.theme.muted());
-    surround(side, /* edge= */ 0, tint(side.get(0)));
+    surround(side, /* edge= */ 0, tint(side.getFirst()));
   }
 
   /**

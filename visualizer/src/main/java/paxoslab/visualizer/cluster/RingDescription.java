@@ -17,7 +17,7 @@ record RingDescription(Timeline run, int index, List<NodeState> nodes) {
     for (int lane = 0; lane < nodes.size(); lane++) {
       sentences.add(describeNode(lane));
     }
-    Cut.after(index, run).forEach(cut -> sentences.add(cut.words(run, any -> true)));
+    Cut.after(index, run).forEach(cut -> sentences.add(cut.words(run, _ -> true)));
     sentences.addAll(extraSentences);
     return sentences.stream().collect(Collectors.joining(". ", "", "."));
   }

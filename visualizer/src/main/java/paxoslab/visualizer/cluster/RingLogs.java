@@ -86,11 +86,11 @@ final class RingLogs {
     double y = area.y();
     for (List<Integer> servers : groups) {
       // With several groups, a named position may be another group's.
-      int length = nodes.get(servers.get(0)).log().size();
+      int length = nodes.get(servers.getFirst()).log().size();
       List<Integer> own =
           named.stream().filter(position -> groups.size() == 1 || position < length).toList();
       LogTable table = LogTable.of(cells, index, servers, own, row, maxColumns);
-      drawHeader(table, servers.get(0), y + HEADER_HEIGHT / 2);
+      drawHeader(table, servers.getFirst(), y + HEADER_HEIGHT / 2);
       y += HEADER_HEIGHT;
       for (int lane : servers) {
         drawServerName(lane, new Point(left - 8, y + rowHeight / 2), rowHeight, Pen.RIGHT);

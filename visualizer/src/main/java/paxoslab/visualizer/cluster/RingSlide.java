@@ -143,7 +143,7 @@ public final class RingSlide {
   private record Rendering(Drawing drawing, MessageMarks messages, Ring ring, double scale) {}
 
   private Rendering stillFrame(DrawingOptions frame, TextMeasure measure) {
-    return stillFrames.computeIfAbsent(frame, any -> renderStillFrame(frame, measure));
+    return stillFrames.computeIfAbsent(frame, _ -> renderStillFrame(frame, measure));
   }
 
   private Rendering renderStillFrame(DrawingOptions frame, TextMeasure measure) {

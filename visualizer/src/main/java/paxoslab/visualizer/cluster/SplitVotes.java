@@ -35,7 +35,7 @@ final class SplitVotes {
       } else if (table.belongsToElection(arrow.start())) {
         if (arrow.kind() == Arrow.Kind.REQUEST) {
           candidatesByTerm
-              .computeIfAbsent(term, any -> new TreeSet<>())
+              .computeIfAbsent(term, _ -> new TreeSet<>())
               .add(run.laneName(arrow.from()));
         }
         lastEventByTerm.merge(term, arrow.end() < 0 ? run.size() : arrow.end(), Math::max);

@@ -101,7 +101,7 @@ final class BallotArrows extends DiagramPainter {
   /** Adds the replies' requests, the messages that leave no box, and the phase before a stall. */
   private void addContextOfProof(List<Arrow> candidates, Set<Arrow> current) {
     if (!candidates.isEmpty() && (current.isEmpty() || MissedDeadline.endsAt(now, timeline))) {
-      current.addAll(ballots.phaseAt(candidates.get(candidates.size() - 1).start(), candidates));
+      current.addAll(ballots.phaseAt(candidates.getLast().start(), candidates));
     }
     Set<Integer> answered =
         current.stream()

@@ -87,7 +87,7 @@ final class ColumnHeaders extends DiagramPainter {
     }
     for (Cut cut : Cut.after(plan.present(), timeline)) {
       // These are the isolated nodes or, for a one-way cut, its sender and its receiver.
-      List<Integer> affectedLanes = cut.named(timeline, any -> true);
+      List<Integer> affectedLanes = cut.named(timeline, _ -> true);
       if (cut.isOneWay() && affectedLanes.get(0) == lane) {
         return "can't reach " + timeline.laneName(affectedLanes.get(1));
       } else if (!cut.isOneWay() && affectedLanes.contains(lane)) {

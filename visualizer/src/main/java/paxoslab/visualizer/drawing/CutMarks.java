@@ -326,7 +326,7 @@ final class CutMarks extends DiagramPainter {
       // Between any two other lanes a wall would seem to part those.
       boolean neighbours =
           Math.abs(to - from) < 1.5 * view.laneHeight()
-              && lanes.containsAll(cut.named(timeline, any -> true));
+              && lanes.containsAll(cut.named(timeline, _ -> true));
       return List.of(neighbours ? (from + to) / 2 : above);
     } else if (cut.groups().size() < 2) {
       return List.of(above);

@@ -42,7 +42,7 @@ record DiagramDescription(Plan plan) {
           case LaneLayout.Even _ -> describeServers();
           case GroupRows groups -> describeShards(groups.shardHistory());
         });
-    Cut.after(plan.present(), run).forEach(cut -> sentences.add(cut.words(run, any -> true)));
+    Cut.after(plan.present(), run).forEach(cut -> sentences.add(cut.words(run, _ -> true)));
     sentences.addAll(
         latest(
             new OperationMarks(plan)

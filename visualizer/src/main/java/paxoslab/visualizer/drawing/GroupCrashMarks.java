@@ -102,7 +102,7 @@ final class GroupCrashMarks extends DiagramPainter {
       EventMarks.explainCrash(legend);
       firstCrashes.putIfAbsent(from, crash);
       if (view.shows(crash)) {
-        servers.computeIfAbsent(from, any -> new LinkedHashSet<>()).add(timeline.laneName(lane));
+        servers.computeIfAbsent(from, _ -> new LinkedHashSet<>()).add(timeline.laneName(lane));
       }
     }
     servers.forEach((at, names) ->

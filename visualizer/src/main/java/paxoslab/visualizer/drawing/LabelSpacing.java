@@ -149,7 +149,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
       if (drawn && next >= 0 && next < cut.end()) {
         widened =
             widened.wider(
-                cut.start(), next, 1.2 * labelWidth(cut.words(timeline, lane -> true), view));
+                cut.start(), next, 1.2 * labelWidth(cut.words(timeline, _ -> true), view));
       }
     }
     return widened;

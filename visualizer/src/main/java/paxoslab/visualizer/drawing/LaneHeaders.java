@@ -136,7 +136,7 @@ final class LaneHeaders extends DiagramPainter {
     double previousNameBottom = top;
 
     if (view.lanes().stream().anyMatch(this::showsState)) {
-      drawHeadings(view.y(view.lanes().get(0)) - sketch.px(HeadingRoom.BASELINE));
+      drawHeadings(view.y(view.lanes().getFirst()) - sketch.px(HeadingRoom.BASELINE));
       if (moment.legendNote() != null) {
         legend.note(moment.legendNote());
       }

@@ -169,7 +169,7 @@ final class LaneLogs extends DiagramPainter {
     return view.lanes().stream()
         .filter(lane -> isOnlyColumn(timeline) && !timeline.isClient(lane))
         .flatMapToInt(lane -> table.positionAt(point, view.y(lane)).stream())
-        .filter(instance -> instance < protocol.logLength(index, timeline.peerLanes().get(0)))
+        .filter(instance -> instance < protocol.logLength(index, timeline.peerLanes().getFirst()))
         .findFirst();
   }
 }

@@ -69,7 +69,7 @@ final class StepMarks extends DiagramPainter {
         linesByLabel
             .computeIfAbsent(
                 new SharedLabel(texts(arrow, current), requestColumn, current, ink),
-                any -> new ArrayList<>())
+                _ -> new ArrayList<>())
             .add(line);
       }
     }
@@ -79,7 +79,7 @@ final class StepMarks extends DiagramPainter {
             .forEach(
                 labels.on(
                         lines,
-                        label.texts.get(0),
+                        label.texts.getFirst(),
                         sketch.font(label.current ? 15 : 14, label.current),
                         label.ink,
                         label.current

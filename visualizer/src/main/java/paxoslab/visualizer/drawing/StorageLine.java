@@ -77,7 +77,7 @@ record StorageLine(String tag, String text, boolean bold, boolean muted) {
     List<StorageLine> changedFirst =
         all.stream().sorted(Comparator.comparing(line -> !line.bold)).toList();
     if (maxLines == 1) {
-      StorageLine first = changedFirst.get(0);
+      StorageLine first = changedFirst.getFirst();
       return List.of(new StorageLine(first.tag, first.text + ", …", first.bold, first.muted));
     }
     List<StorageLine> lines = new ArrayList<>(changedFirst.subList(0, maxLines - 1));

@@ -131,7 +131,7 @@ final class VoteMarks extends DiagramPainter {
           && timeline.bringsValue(vote.index())) {
         promisesByReport
             .computeIfAbsent(
-                valueAt(vote.index()) + " from ballot " + promise.na(), any -> new ArrayList<>())
+                valueAt(vote.index()) + " from ballot " + promise.na(), _ -> new ArrayList<>())
             .add(vote);
       }
     }
@@ -367,7 +367,7 @@ final class VoteMarks extends DiagramPainter {
    * Promises that report the same proposal share a label. Among rival reports, it keeps the ballot.
    */
   private void labelReport(String report, List<Vote> promises, boolean hasRivals) {
-    Vote first = promises.get(0);
+    Vote first = promises.getFirst();
     List<String> names =
         promises.stream().map(vote -> view.name(vote.acceptor())).distinct().sorted().toList();
     String subject =

@@ -80,7 +80,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
   private void placeLabel(ArrowLabel label, List<Polyline> lines) {
     Polyline lowest =
         lines.stream().max(Comparator.comparing(line -> line.end().y())).orElseThrow();
-    Point start = lowest.points().get(0);
+    Point start = lowest.points().getFirst();
     MessageLabel message = label.message();
     boolean promiseAtSender =
         manual && message.kind() == MessageLabel.Kind.PROMISE && !message.value().isEmpty();
@@ -135,7 +135,7 @@ final class WhatIfArrowLabels extends DiagramPainter {
     int ink = theme.words(palette.arrowInk(arrow));
     ArrowLabel label =
         new ArrowLabel(text, MessageLabel.of(arrow, timeline), ballot, canLabelAtSender, ink, rank);
-    linesByLabel.computeIfAbsent(label, any -> new ArrayList<>()).add(line);
+    linesByLabel.computeIfAbsent(label, _ -> new ArrayList<>()).add(line);
   }
 
   private double rank(Arrow arrow) {

@@ -126,8 +126,8 @@ final class WhatIfArrows extends DiagramPainter {
   private void drawPendingDuplicate() {
     List<Arrow> chosen = timeline.arrows().leaving(layout.chosenSend()).toList();
     if (layout.steps().fate() == Fate.TWICE && chosen.size() == 1) {
-      Point from = view.at(layout.chosenSend(), chosen.get(0).from());
-      Point to = from.plus(view.columnWidth(), (view.y(chosen.get(0).to()) - from.y()) / 3);
+      Point from = view.at(layout.chosenSend(), chosen.getFirst().from());
+      Point to = from.plus(view.columnWidth(), (view.y(chosen.getFirst().to()) - from.y()) / 3);
       sketch.dashed(from, to, 3, 4, theme.text());
       arrowLabels.labelFate(to, LabelSide.AFTER, "duplicate");
     }
@@ -455,7 +455,7 @@ final class WhatIfArrows extends DiagramPainter {
     Point bend = new Point(Math.min(endX, start.x() + sketch.px(TRACK_OFFSET)), y);
     List<Point> path = List.of(view.shows(arrow.start()) ? start : bend, bend, new Point(endX, y));
     sketch.add(new Mark.Path(path, sketch.px(isChosen(arrow) ? 3 : 2), sketch.px(4), ink(arrow)));
-    return waits.computeIfAbsent(arrow, any -> new Wait(start, path.get(2), labels.line(path)));
+    return waits.computeIfAbsent(arrow, _ -> new Wait(start, path.get(2), labels.line(path)));
   }
 
   /**

@@ -51,7 +51,7 @@ public final class BundleGalleryRecorder implements GalleryRecorder {
       throws IOException {
     Path folder = Files.createTempDirectory("lab-gallery-");
     try {
-      new ScriptedRuns(root, progress -> {})
+      new ScriptedRuns(root, _ -> {})
           .record(LectureScript.read(script), lab, folder.resolve(run.getFileName()));
       Map<String, byte[]> files = new TreeMap<>();
       for (Path file : Folders.entries(folder)) {

@@ -229,7 +229,7 @@ public final class GalleryCommand implements Callable<Integer> {
   }
 
   private int addTraceFile(Path trace, PrintWriter out) throws IOException {
-    StopOptions options = stopOptions.isEmpty() ? new StopOptions() : stopOptions.get(0);
+    StopOptions options = stopOptions.isEmpty() ? new StopOptions() : stopOptions.getFirst();
     if (stopOptions.size() > 1 || !(seededBug + options.show + options.answer).isEmpty()) {
       throw new UserError(
           "--show, --answer and --fault are for tests; write notes on this run in the visualizer, with Ctrl+N");

@@ -110,9 +110,6 @@ record GalleryFolders(Path runs, Path scripts) {
         new SnapshotOptions(TraceEvent.NONE, 16 * scale, 9 * scale, Theme.LIGHT);
     new RunExporter(new Timeline(run, Notes.of(file, run)), options)
         .write(
-            RunSources.NONE,
-            ExportKind.PNG,
-            file.resolveSibling(baseName(file) + ".png"),
-            percent -> {});
+            RunSources.NONE, ExportKind.PNG, file.resolveSibling(baseName(file) + ".png"), _ -> {});
   }
 }

@@ -145,7 +145,7 @@ public final class GalleryRuns {
   private static Optional<LectureCode> scriptCode(Header run, @Nullable InstalledLab lab, Path root)
       throws IOException {
     GalleryFolders folders = GalleryFolders.of(lab, root);
-    ScriptedRuns scripted = new ScriptedRuns(root, any -> {});
+    ScriptedRuns scripted = new ScriptedRuns(root, _ -> {});
     for (Path file : folders.scriptFiles()) {
       Path trace = folders.traceFile(GalleryFolders.baseName(file));
       Header lecture = Files.isRegularFile(trace) ? TraceFile.header(trace) : null;

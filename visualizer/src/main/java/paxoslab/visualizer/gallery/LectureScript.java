@@ -99,7 +99,9 @@ record LectureScript(String testId, String seededBug, String title, List<Stop> s
     for (Stop stop : stops) {
       json.add(
           stop.note.toJson(
-              stop.eventSelectors.size() == 1 ? stop.eventSelectors.get(0) : stop.eventSelectors));
+              stop.eventSelectors.size() == 1
+                  ? stop.eventSelectors.getFirst()
+                  : stop.eventSelectors));
     }
     Saved saved =
         new Saved(

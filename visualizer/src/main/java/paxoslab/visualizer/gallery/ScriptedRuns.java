@@ -100,7 +100,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     LessonMethod test =
         firstWithId.isScene()
             ? firstWithId
-            : LessonChoice.of(root, List.of(firstWithId.id())).get(0);
+            : LessonChoice.of(root, List.of(firstWithId.id())).getFirst();
     GalleryFolders folders = GalleryFolders.of(test.lab(), root);
     String name = folders.newName(script.title().isEmpty() ? test.title() : script.title(), root);
     Path scriptFile = folders.scriptFile(name);

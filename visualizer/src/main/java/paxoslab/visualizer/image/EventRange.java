@@ -115,7 +115,7 @@ public record EventRange(int from, int until) {
     /** Tells the file's readers which events it has, if some didn't fit. */
     Optional<String> omission() {
       return truncatedTo.map(
-          any -> "Single events outside %d to %d are left out.".formatted(first, end - 1));
+          _ -> "Single events outside %d to %d are left out.".formatted(first, end - 1));
     }
 
     List<Integer> indexes() {

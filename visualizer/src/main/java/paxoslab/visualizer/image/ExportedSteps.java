@@ -51,8 +51,8 @@ record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> omissi
     int first = Math.max(0, Math.min(stepsBeforeFocus - maxSteps / 2, numbers.size() - maxSteps));
     List<Integer> kept = new ArrayList<>(numbers.subList(first, first + maxSteps));
     List<Integer> before = numbers.subList(0, first);
-    if (first > 0 && steps.get(numbers.get(0)).isOverview()) {
-      kept.set(0, numbers.get(0));
+    if (first > 0 && steps.get(numbers.getFirst()).isOverview()) {
+      kept.set(0, numbers.getFirst());
       before = numbers.subList(1, first + 1);
     }
     StringJoiner omitted = new StringJoiner(" and ");

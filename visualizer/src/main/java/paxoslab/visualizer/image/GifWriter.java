@@ -87,7 +87,7 @@ final class GifWriter {
     Map<Integer, ColourCount> counts = new LinkedHashMap<>();
     for (int i = frames.size() - 1; i >= 0; i -= 1 + frames.size() / PALETTE_SAMPLES) {
       for (int rgb : pixels(frames.get(i).paint())) {
-        counts.computeIfAbsent(rgb & COLOUR_MASK, any -> new ColourCount(rgb)).pixels++;
+        counts.computeIfAbsent(rgb & COLOUR_MASK, _ -> new ColourCount(rgb)).pixels++;
       }
     }
     Comparator<ColourCount> commonFirst = Comparator.comparingInt(count -> -count.pixels);
@@ -125,7 +125,7 @@ final class GifWriter {
 
   private byte nearestPaletteIndex(int rgb) {
     return paletteIndexByColour.computeIfAbsent(
-        rgb, any -> ((byte[]) palette.getDataElements(0xff000000 | rgb, null))[0]);
+        rgb, _ -> ((byte[]) palette.getDataElements(0xff000000 | rgb, null))[0]);
   }
 
   /** The next frame, in which the pixels that stay the same are transparent, to save space. */

@@ -66,7 +66,7 @@ final class PageColours {
         new ColourPair(mark.ink(), Objects.requireNonNull(lightColours.get(new DarkColour(mark))));
     usedPairs.add(pair);
     return SvgPainter.element(
-        mark, (property, ink) -> " class=\"" + property.charAt(0) + pair.name() + '"');
+        mark, (property, _) -> " class=\"" + property.charAt(0) + pair.name() + '"');
   }
 
   /**

@@ -133,7 +133,7 @@ final class PageFrames {
     Map<Integer, List<Integer>> stepsByEvent = new TreeMap<>();
     eventIndexes.forEach(index -> stepsByEvent.put(index, new ArrayList<>()));
     stepNumbers.forEach(number ->
-        stepsByEvent.computeIfAbsent(steps.index(number), key -> new ArrayList<>()).add(number));
+        stepsByEvent.computeIfAbsent(steps.index(number), _ -> new ArrayList<>()).add(number));
     int done = 0;
     for (Map.Entry<Integer, List<Integer>> event : stepsByEvent.entrySet()) {
       int index = event.getKey();

@@ -37,7 +37,7 @@ final class PageParts {
 
   /** Returns a text's id, and stores the text if it is new. */
   int textId(String text) {
-    return textIds.computeIfAbsent(text, any -> textIds.size());
+    return textIds.computeIfAbsent(text, _ -> textIds.size());
   }
 
   /** Returns the shape ids of the wide drawing, then those of the narrow one. */
@@ -62,7 +62,7 @@ final class PageParts {
             painter.apply(
                 new DrawingOptions(size.width(), size.height(), Theme.LIGHT, size.scale()));
     return colours.elements(painter.apply(size), light).stream()
-        .map(element -> shapeIds.computeIfAbsent(element, any -> shapeIds.size()))
+        .map(element -> shapeIds.computeIfAbsent(element, _ -> shapeIds.size()))
         .toList();
   }
 }

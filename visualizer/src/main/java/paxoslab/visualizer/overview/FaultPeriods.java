@@ -49,7 +49,7 @@ final class FaultPeriods {
       add(
           Kind.PARTITION,
           cut.fault(),
-          describe(cut, lane -> true),
+          describe(cut, _ -> true),
           describeBriefly(cut),
           servers.size() > 1 ? servers : List.of());
     }
@@ -119,7 +119,7 @@ final class FaultPeriods {
     NavigableMap<Integer, List<Period>> beginningAt = new TreeMap<>();
     for (Period period : periods) {
       if (period.kind == kind) {
-        beginningAt.computeIfAbsent(period.start, any -> new ArrayList<>()).add(period);
+        beginningAt.computeIfAbsent(period.start, _ -> new ArrayList<>()).add(period);
         beginningAt.putIfAbsent(period.end, new ArrayList<>());
       }
     }

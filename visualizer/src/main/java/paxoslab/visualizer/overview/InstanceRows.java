@@ -67,11 +67,11 @@ final class InstanceRows {
   }
 
   private InstanceFacts facts(int instance, int index) {
-    return instances.computeIfAbsent(instance, any -> new InstanceFacts(index));
+    return instances.computeIfAbsent(instance, _ -> new InstanceFacts(index));
   }
 
   private NavigableMap<Integer, Integer> minRises(int lane) {
-    return minRises.computeIfAbsent(lane, any -> new TreeMap<>());
+    return minRises.computeIfAbsent(lane, _ -> new TreeMap<>());
   }
 
   List<OverviewRow> rows() {

@@ -46,7 +46,7 @@ record ItemTargets(OverviewLayout layout, OverviewRow row, Box area) {
             "%s: %s, %s to %s"
                 .formatted(
                     row.name(),
-                    item.labels().get(0),
+                    item.labels().getFirst(),
                     layout.time(item.start()),
                     layout.time(item.end()));
         Box target = new Box(box.x() - (width - box.width()) / 2, top, width, height);

@@ -36,7 +36,7 @@ final class MomentAxis {
     for (OverviewRow row : rows) {
       // Otherwise all learners may hide behind the first, as if they learned together.
       row.items(RowItem.Kind.LEARNED_LATER).stream()
-          .reduce((earlier, later) -> later)
+          .reduce((_, later) -> later)
           .ifPresent(major::add);
     }
     long[] all = moments(items.stream());

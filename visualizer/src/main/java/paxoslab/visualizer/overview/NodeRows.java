@@ -32,7 +32,7 @@ final class NodeRows {
     }
     for (TimelineOperation operation : Operations.of(run).all()) {
       itemsByLane
-          .computeIfAbsent(operation.client(), any -> new ArrayList<>())
+          .computeIfAbsent(operation.client(), _ -> new ArrayList<>())
           .add(bar(operation, run));
     }
     if (!hasGroups && Roles.of(run).epochName().isEmpty()) {
@@ -40,7 +40,7 @@ final class NodeRows {
       for (int index = 0; index < run.size(); index++) {
         if (run.answersClient(index)) {
           itemsByLane
-              .computeIfAbsent(run.lane(index), any -> new ArrayList<>())
+              .computeIfAbsent(run.lane(index), _ -> new ArrayList<>())
               .add(reply(index, run));
         }
       }

@@ -124,7 +124,7 @@ final class OverviewPainter {
   /** Neighbouring partitions that are too narrow for their sides share a label. */
   private void countPartitions(List<Box> bars) {
     if (bars.size() > 1) {
-      Box first = bars.get(0);
+      Box first = bars.getFirst();
       Box all = new Box(first.x(), first.y(), bars.getLast().right() - first.x(), first.height());
       symbols.label(Kind.PARTITION, List.of(bars.size() + " partitions", bars.size() + "×"), all);
     }

@@ -53,7 +53,7 @@ public final class RunOverview {
     for (OverviewRow row : rows) {
       for (RowItem item : row.items()) {
         counts.merge(item.kind(), 1, Integer::sum);
-        epochs.computeIfAbsent(item.kind(), any -> new TreeSet<>()).add(item.epoch());
+        epochs.computeIfAbsent(item.kind(), _ -> new TreeSet<>()).add(item.epoch());
       }
     }
   }

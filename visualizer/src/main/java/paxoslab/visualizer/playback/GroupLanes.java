@@ -18,7 +18,7 @@ public final class GroupLanes {
 
   /** The lane that stands for a node's group; its own if it is in none. */
   public static int laneOf(int node, Timeline run) {
-    return run.group(node).map(group -> group.nodes().get(0)).orElse(node);
+    return run.group(node).map(group -> group.nodes().getFirst()).orElse(node);
   }
 
   public static boolean isInternal(Arrow message, Timeline run) {

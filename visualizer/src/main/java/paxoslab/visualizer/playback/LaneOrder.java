@@ -88,7 +88,7 @@ public record LaneOrder(List<Integer> ranks, List<Integer> hosts) {
    * @param mirrored one bit per partition, set if its last side comes first
    */
   private static List<Integer> sortBySides(List<int[]> partitions, int mirrored, int laneCount) {
-    Comparator<Integer> order = Comparator.comparing(lane -> 0);
+    Comparator<Integer> order = Comparator.comparing(_ -> 0);
     for (int i = 0; i < partitions.size(); i++) {
       int[] sides = partitions.get(i);
       int sign = (mirrored >> i & 1) == 0 ? 1 : -1;
@@ -114,7 +114,7 @@ public record LaneOrder(List<Integer> ranks, List<Integer> hosts) {
       borders +=
           partitions.stream().filter(sideByLane -> sideByLane[upper] != sideByLane[lower]).count();
     }
-    int[] sides = partitions.get(0);
+    int[] sides = partitions.getFirst();
     boolean violationSideIsLast =
         violationLane < 0 || sides[violationLane] == sides[order.getLast()];
     return 2 * borders + (violationSideIsLast ? 0 : 1);

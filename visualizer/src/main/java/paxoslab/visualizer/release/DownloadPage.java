@@ -132,7 +132,7 @@ record DownloadPage(
       return "";
     }
     return PREVIEW.formatted(
-        SiteHtml.url(chapter.lectures().get(0).page()),
+        SiteHtml.url(chapter.lectures().getFirst().page()),
         SiteHtml.url(chapter.preview(Theme.DARK)),
         SiteHtml.url(chapter.preview(Theme.LIGHT)),
         Markup.escape("Start the lectures: " + chapter.lab().title()),

@@ -33,8 +33,7 @@ final class GitHubMarkdown {
       HtmlRenderer.builder()
           .extensions(EXTENSIONS)
           .sanitizeUrls(true)
-          .attributeProviderFactory(
-              context -> (node, tag, attributes) -> makeAccessible(tag, attributes))
+          .attributeProviderFactory(_ -> (_, tag, attributes) -> makeAccessible(tag, attributes))
           .build();
   private static final List<String> ALERTS =
       List.of("Note", "Tip", "Important", "Warning", "Caution");

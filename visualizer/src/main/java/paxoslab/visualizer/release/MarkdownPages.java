@@ -136,7 +136,7 @@ final class MarkdownPages {
           "<li class=\"h%s\"><a href=\"#%s\">%s</a></li>\n"
               .formatted(heading.group(1), heading.group(2), title));
     }
-    int start = sections.get(0).start();
+    int start = sections.getFirst().start();
     return html.substring(0, start) + list + "</ul></details>\n" + html.substring(start);
   }
 
@@ -150,7 +150,7 @@ final class MarkdownPages {
     URI uri;
     try {
       uri = new URI(destination.replace(" ", "%20"));
-    } catch (URISyntaxException e) {
+    } catch (URISyntaxException _) {
       // Browsers accept more than Java does, but only an address on the web can be meant.
       return destination.contains("://") ? destination : null;
     }

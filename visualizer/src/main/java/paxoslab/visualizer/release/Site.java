@@ -143,16 +143,12 @@ record Site(StudentsZip students, BundledCourse course, Path folder, Consumer<St
       return;
     }
     // Paxos itself is a better preview than a protocol that only leads up to it.
-    Timeline run = runs.stream().filter(Timeline::hasBallots).findFirst().orElse(runs.get(0));
+    Timeline run = runs.stream().filter(Timeline::hasBallots).findFirst().orElse(runs.getFirst());
     for (Theme theme : List.of(Theme.LIGHT, Theme.DARK)) {
       SnapshotOptions small =
           new SnapshotOptions(TraceEvent.NONE, PREVIEW_WIDTH, PREVIEW_HEIGHT, theme);
       new RunExporter(run, small)
-          .write(
-              RunSources.NONE,
-              ExportKind.SVG,
-              folder.resolve(chapter.preview(theme)),
-              percent -> {});
+          .write(RunSources.NONE, ExportKind.SVG, folder.resolve(chapter.preview(theme)), _ -> {});
     }
   }
 

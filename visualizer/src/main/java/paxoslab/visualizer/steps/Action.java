@@ -64,7 +64,7 @@ record Action(Kind kind, int index, int lane, Layer layer, List<Claim> claims) {
 
   /** The first of its messages. */
   Arrow firstArrow() {
-    return layer.arrows().get(0);
+    return layer.arrows().getFirst();
   }
 
   static Action at(Kind kind, int index, Timeline run) {

@@ -25,8 +25,7 @@ record ActionGroup(List<Action> actions, List<ProofPoint.Numbered> evidence) {
   static List<ActionGroup> join(List<Action> actions, Timeline run) {
     List<ActionGroup> groups = new ArrayList<>();
     for (Action action : actions) {
-      ActionGroup joined =
-          groups.isEmpty() ? null : groups.get(groups.size() - 1).tryAppend(action, run);
+      ActionGroup joined = groups.isEmpty() ? null : groups.getLast().tryAppend(action, run);
       if (joined == null) {
         groups.add(new ActionGroup(List.of(action), List.of()));
       } else {
@@ -131,7 +130,7 @@ record ActionGroup(List<Action> actions, List<ProofPoint.Numbered> evidence) {
   }
 
   Action last() {
-    return actions.get(actions.size() - 1);
+    return actions.getLast();
   }
 
   /** The event after which the step has happened. */

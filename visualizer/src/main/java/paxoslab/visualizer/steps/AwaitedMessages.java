@@ -26,7 +26,7 @@ final class AwaitedMessages {
     this.run = run;
     for (Arrow arrow : arrows) {
       if (arrow.isHeard()) {
-        received.computeIfAbsent(arrow.to(), any -> new TreeMap<>()).put(arrow.end(), arrow);
+        received.computeIfAbsent(arrow.to(), _ -> new TreeMap<>()).put(arrow.end(), arrow);
       }
     }
   }

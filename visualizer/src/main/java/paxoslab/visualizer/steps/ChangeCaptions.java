@@ -77,7 +77,7 @@ record ChangeCaptions(Timeline run) {
 
   /** Describes results of min() with the same number. */
   String describeRisesOfMin(List<Integer> results) {
-    int min = ((TraceEvent.MinIs) run.event(results.get(0))).number();
+    int min = ((TraceEvent.MinIs) run.event(results.getFirst())).number();
     // A buggy peer may keep the instances all the same.
     String rise =
         (run.trace().findings().isEmpty()
@@ -110,12 +110,12 @@ record ChangeCaptions(Timeline run) {
                 StepCaptions.listNames(starts.stream().map(run::lane).toList(), run),
                 describeStarts(kind, starts))));
     return clauses.size() == 1
-        ? clauses.get(0)
+        ? clauses.getFirst()
         : Clause.whole(clauses.stream().map(Clause::text).collect(Collectors.joining("; ")));
   }
 
   private String describeStarts(NodeActions.Start kind, List<Integer> starts) {
-    int first = starts.get(0);
+    int first = starts.getFirst();
     int instance = run.matter().instance(first);
     boolean singular = starts.size() == 1;
     List<String> values =

@@ -76,7 +76,7 @@ record Chapter(
             run,
             rounds,
             part.actions().values(),
-            any -> true,
+            _ -> true,
             /* evidence= */ Set.of(),
             /* omitsFutileResends= */ true);
     phases.futileResends().forEach(resend -> omitted.put(resend.start(), resend));

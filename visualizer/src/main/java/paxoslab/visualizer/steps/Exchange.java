@@ -89,14 +89,14 @@ record Exchange(List<Round> rounds, List<Arrow> messages, boolean isResend, List
   }
 
   int start() {
-    return rounds.get(0).start();
+    return rounds.getFirst().start();
   }
 
   int sender() {
-    return rounds.get(0).first().from();
+    return rounds.getFirst().first().from();
   }
 
   Phase phase() {
-    return rounds.get(0).first().phase();
+    return rounds.getFirst().first().phase();
   }
 }

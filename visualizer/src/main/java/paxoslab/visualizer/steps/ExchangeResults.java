@@ -71,7 +71,7 @@ final class ExchangeResults {
           LearnedDecision.at(run, index)
               .ifPresent(decision ->
                   announcements
-                      .computeIfAbsent(decision, any -> new TreeMap<>())
+                      .computeIfAbsent(decision, _ -> new TreeMap<>())
                       .put(index, exchange));
           if (Acceptors.of(run).learns(index) && selected.test(index)) {
             candidates.add(index);
@@ -88,7 +88,7 @@ final class ExchangeResults {
                   sources.containsKey(run.firstOfStep(index)) ? run.firstOfStep(index) : index))
           .filter(source -> MessageActions.isPrompt(source.getKey(), index, run))
           .ifPresent(source -> {
-            results.computeIfAbsent(source.getValue().start(), any -> new ArrayList<>()).add(index);
+            results.computeIfAbsent(source.getValue().start(), _ -> new ArrayList<>()).add(index);
             unassigned.remove(index);
           });
     }

@@ -103,7 +103,7 @@ final class FailureStory {
     }
     actions.sort(Comparator.comparingInt(Action::index));
     for (ActionGroup group : ActionGroup.join(actions, run)) {
-      int previous = steps.isEmpty() ? -1 : steps.get(steps.size() - 1).index();
+      int previous = steps.isEmpty() ? -1 : steps.getLast().index();
       steps.add(
           new ActionGroup(
               group.actions(),
@@ -135,7 +135,7 @@ final class FailureStory {
     if (run.isPaxosAlone()) {
       return drawnEvents.nextSetBit(0) - 1;
     }
-    int first = steps.get(0).actions().get(0).firstEvent();
+    int first = steps.getFirst().actions().getFirst().firstEvent();
     // A candidate's term rises at its timeout, before it has saved that and sends its requests.
     int trigger = Origins.trigger(run, first);
     boolean isElection =
@@ -209,7 +209,7 @@ final class FailureStory {
    */
   private void addMessage(Action.Kind kind, int index, int lane, Arrow arrow) {
     Layer layer = new Layer(List.of(arrow), List.of());
-    Action last = pendingActions.isEmpty() ? null : pendingActions.get(pendingActions.size() - 1);
+    Action last = pendingActions.isEmpty() ? null : pendingActions.getLast();
     if (last != null
         && last.kind() == kind
         && last.lane() == lane
@@ -284,7 +284,7 @@ final class FailureStory {
     if (run.isPaxosAlone()) {
       return step.index();
     }
-    int next = steps.get(stepNumber + 1).actions().get(0).firstEvent();
+    int next = steps.get(stepNumber + 1).actions().getFirst().firstEvent();
     int last = Math.max(step.index(), Math.min(run.lastOfStep(step.index()), next - 1));
     for (Arrow arrow : step.layer().arrows()) {
       if (isEndDrawn(arrow) && arrow.end() < next) {

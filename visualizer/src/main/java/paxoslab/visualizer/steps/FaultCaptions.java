@@ -46,7 +46,7 @@ record FaultCaptions(Timeline run) {
 
   /** Describes one change of the network, or the outcome of several. */
   String describeNetworkEvents(List<Integer> indexes) {
-    int index = indexes.get(indexes.size() - 1);
+    int index = indexes.getLast();
     if (indexes.size() > 1) {
       String now = Cut.after(index, run).stream().map(this::sides).findFirst().orElse("healed");
       return "The network changes %d times, and is now %s".formatted(indexes.size(), now);
@@ -74,7 +74,7 @@ record FaultCaptions(Timeline run) {
     erased.removeAll(acceptors.learners(action.index(), instance));
     String writes =
         action.layer().points().stream()
-            .filter(index -> instance < 0 || !acceptors.manyInstances())
+            .filter(_ -> instance < 0 || !acceptors.manyInstances())
             .map(this::undoneWritesSuffix)
             .collect(Collectors.joining());
     String loss =
@@ -116,6 +116,6 @@ record FaultCaptions(Timeline run) {
   }
 
   private String describe(Cut cut) {
-    return cut.words(run, /* drawn= */ lane -> true);
+    return cut.words(run, /* drawn= */ _ -> true);
   }
 }

@@ -56,7 +56,7 @@ final class LogActions {
             silentPoints.add(index);
           }
         } else if (!firstLearned.containsKey(instance)) {
-          proposals.computeIfAbsent(instance, any -> new ArrayList<>()).add(action);
+          proposals.computeIfAbsent(instance, _ -> new ArrayList<>()).add(action);
         } else {
           lateStarts.put(List.of(action.lane(), instance), index);
         }
@@ -78,9 +78,9 @@ final class LogActions {
         if (catchUp != null
             && catchUp.lane() == action.lane()
             && catchUp.instance(run) == instance - 1
-            && catchUp.equals(actions.get(actions.size() - 1))) {
+            && catchUp.equals(actions.getLast())) {
           actions.remove(actions.size() - 1);
-          points = List.of(catchUp.layer().points().get(0), index);
+          points = List.of(catchUp.layer().points().getFirst(), index);
           if (spansInstances(catchUp, run)) {
             lateStarts.remove(List.of(action.lane(), instance - 1));
           }
@@ -105,7 +105,7 @@ final class LogActions {
   /** True for an action in which a server catches up on consecutive instances. */
   static boolean spansInstances(Action action, Timeline run) {
     return action.kind() == Action.Kind.INSTANCE
-        && run.matter().instance(action.layer().points().get(0)) != action.instance(run);
+        && run.matter().instance(action.layer().points().getFirst()) != action.instance(run);
   }
 
   /** Servers may wrap the same operations in different values, which look alike on a slide. */
@@ -127,7 +127,7 @@ final class LogActions {
     String server = run.laneName(action.lane());
     String value = StepCaptions.formatValue(run.matter().value(action.index()), run);
     if (spansInstances(action, run)) {
-      int first = run.matter().instance(points.get(0));
+      int first = run.matter().instance(points.getFirst());
       int last = action.instance(run);
       return "%s learns instances %d to %d".formatted(server, first, last)
           + (last > first + 1 ? "; those in between aren't drawn" : "");

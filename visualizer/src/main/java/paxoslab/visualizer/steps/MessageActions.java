@@ -54,7 +54,7 @@ final class MessageActions {
         if (!message.loopback() || round.requests().size() == 1) {
           recordActivity(message.start());
           if (message.kind() == Arrow.Kind.REPLY && message.isHeard()) {
-            replyArrivals.computeIfAbsent(message.to(), any -> new TreeSet<>()).add(message.end());
+            replyArrivals.computeIfAbsent(message.to(), _ -> new TreeSet<>()).add(message.end());
           }
         }
       }
@@ -82,7 +82,7 @@ final class MessageActions {
   }
 
   private void recordActivity(int index) {
-    activity.computeIfAbsent(run.lane(index), any -> new TreeSet<>()).add(index);
+    activity.computeIfAbsent(run.lane(index), _ -> new TreeSet<>()).add(index);
     stimuli.add(Origins.stimulus(run, index));
   }
 

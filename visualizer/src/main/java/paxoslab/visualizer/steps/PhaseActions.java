@@ -302,8 +302,8 @@ final class PhaseActions {
   }
 
   private void addBurst(Exchange exchange, List<Integer> events, int outcome) {
-    int last = events.get(events.size() - 1);
-    bursts.add(new Burst(exchange, events.get(0), last, outcome));
+    int last = events.getLast();
+    bursts.add(new Burst(exchange, events.getFirst(), last, outcome));
     due.add(last);
     events.clear();
   }
@@ -319,7 +319,7 @@ final class PhaseActions {
       int later,
       NavigableSet<Integer> rivals,
       boolean isFirstBurst) {
-    int first = burst.get(0);
+    int first = burst.getFirst();
     for (int change : changes.subSet(first, later)) {
       int lane = run.lane(change);
       if (!burst.contains(change)

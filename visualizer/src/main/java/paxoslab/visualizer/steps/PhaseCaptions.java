@@ -125,8 +125,8 @@ final class PhaseCaptions {
       case REPEATED ->
           subject(voters, "get") + " " + owner(voters) + name + " again" + delay(claim);
       case COUNTED -> isFirst ? promiseCount(voters.size()) : receivedPromises(voters);
-      case PROPOSED, ADOPTED -> proposal(claim.events().get(0), voters.size());
-      case MAJORITY -> majority(claim.events().get(0), voters);
+      case PROPOSED, ADOPTED -> proposal(claim.events().getFirst(), voters.size());
+      case MAJORITY -> majority(claim.events().getFirst(), voters);
       case MINORITY -> grant(claim, voters) + ", which is no majority";
       case ARRIVED ->
           "%s gets a late reply to %s from %s"
@@ -200,9 +200,9 @@ final class PhaseCaptions {
             .filter(message -> message.kind() == Arrow.Kind.REQUEST)
             .toList();
     return requests.size() == 1
-            && requests.get(0).end() == claim.votes().get(0).arrival()
-            && requests.get(0).isHeard()
-        ? new ReplyCaptions(run).delaySuffix(requests.get(0))
+            && requests.getFirst().end() == claim.votes().getFirst().arrival()
+            && requests.getFirst().isHeard()
+        ? new ReplyCaptions(run).delaySuffix(requests.getFirst())
         : "";
   }
 
@@ -223,7 +223,7 @@ final class PhaseCaptions {
         + " "
         + (isPrepare
             ? owner(voters) + "ballot " + ballot
-            : label(claim.votes().get(0).value()) + inBallot());
+            : label(claim.votes().getFirst().value()) + inBallot());
   }
 
   private boolean hidesOwnVote() {
@@ -281,7 +281,7 @@ final class PhaseCaptions {
                 label(value),
                 ownValues.size() > 1 || run.hasClients()
                     ? "its own value"
-                    : label(ownValues.get(0)),
+                    : label(ownValues.getFirst()),
                 ballot);
     return proposers
         .source(accept)
@@ -331,7 +331,7 @@ final class PhaseCaptions {
   private String drop(Claim claim, List<Integer> voters, boolean isFirst) {
     boolean isSingle = voters.size() == 1;
     String replies = replies(voters, isFirst);
-    return switch (PhaseClaims.whyDropped(claim.events().get(0), run)) {
+    return switch (PhaseClaims.whyDropped(claim.events().getFirst(), run)) {
       case LOSS, PARTITION -> replies + (isSingle ? " is lost" : " are lost");
       case LATE ->
           claim.events().stream().allMatch(this::followsAnotherReply)
@@ -339,7 +339,7 @@ final class PhaseCaptions {
                   .formatted(sender, replies)
               : "%s %s too late for %s".formatted(replies, isSingle ? "is" : "are", sender);
       case DEAD ->
-          run.faultsAfter(claim.events().get(0)).isDown(run.lane(send))
+          run.faultsAfter(claim.events().getFirst()).isDown(run.lane(send))
               ? "%s has crashed, so %s %s lost".formatted(sender, replies, isSingle ? "is" : "are")
               : "%s has restarted since it asked, and doesn't get %s".formatted(sender, replies);
     };

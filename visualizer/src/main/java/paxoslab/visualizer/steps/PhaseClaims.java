@@ -178,7 +178,7 @@ final class PhaseClaims {
         !hasCrashed
             && (!timeouts.isEmpty()
                 || (since >= 0 && completesPromises())
-                || (isOver() && (since < 0 ? !cast(any -> true).isEmpty() : !dropped.isEmpty())));
+                || (isOver() && (since < 0 ? !cast(_ -> true).isEmpty() : !dropped.isEmpty())));
     Claim count = new Claim(Kind.COUNTED, promises(), List.of());
     boolean beginsWithCount = counts && since < 0 && exchange.phase() == Phase.PREPARE;
     if (beginsWithCount) {

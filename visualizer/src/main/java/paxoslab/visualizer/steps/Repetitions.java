@@ -140,7 +140,7 @@ final class Repetitions {
     }
     // A gap is marked before a drawn event, so the last heartbeat stays.
     if (!rounds.isEmpty()) {
-      omitted.remove(rounds.get(rounds.size() - 1).start());
+      omitted.remove(rounds.getLast().start());
     }
     return omitted;
   }

@@ -135,7 +135,7 @@ final class ReplaySteps implements Steps {
     }
     return number < endOfGroups()
         ? groups.get(number - firstGroup).index()
-        : closingSteps.get(0).index();
+        : closingSteps.getFirst().index();
   }
 
   @Override
@@ -284,7 +284,7 @@ final class ReplaySteps implements Steps {
 
   @Override
   public OptionalInt stepForJumpTo(int index) {
-    if (!closingSteps.isEmpty() && index == closingSteps.get(0).index()) {
+    if (!closingSteps.isEmpty() && index == closingSteps.getFirst().index()) {
       return OptionalInt.of(endOfGroups());
     }
     return index == 0 && startIndex <= 0 ? OptionalInt.of(0) : OptionalInt.empty();

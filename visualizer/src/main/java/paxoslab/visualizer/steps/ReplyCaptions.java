@@ -49,7 +49,7 @@ record ReplyCaptions(Timeline run) {
         parts.add(parts.contains(dropped) ? "so is a duplicate" : dropped);
       } else if (!isVote) {
         clauses
-            .computeIfAbsent(clause(arrow), any -> new ArrayList<>())
+            .computeIfAbsent(clause(arrow), _ -> new ArrayList<>())
             .add(arrow.kind() == Arrow.Kind.REPLY ? arrow.from() : arrow.to());
       }
     }
@@ -212,8 +212,7 @@ record ReplyCaptions(Timeline run) {
       if (run.bringsValue(vote.start())) {
         MessageLabel label = MessageLabel.of(vote, run);
         reports
-            .computeIfAbsent(
-                label.value() + " at ballot " + label.ballot(), any -> new ArrayList<>())
+            .computeIfAbsent(label.value() + " at ballot " + label.ballot(), _ -> new ArrayList<>())
             .add(vote.from());
       }
     }

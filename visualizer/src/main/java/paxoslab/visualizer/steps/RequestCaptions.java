@@ -18,7 +18,7 @@ import paxoslab.visualizer.playback.state.TimelineOperation;
 record RequestCaptions(Timeline run) {
   /** The predicate of the sender, such as {@code sends prepare 3 to all}. */
   String describe(List<Arrow> requests, ActionGroup step) {
-    Arrow first = requests.get(0);
+    Arrow first = requests.getFirst();
     String receivers = describeReceivers(requests);
     TimelineOperation operation = Operations.of(run).at(first.start()).orElse(null);
     if (operation != null && operation.client() == first.from()) {
@@ -28,7 +28,7 @@ record RequestCaptions(Timeline run) {
       Optional<String> id =
           Operations.of(run)
               .sentAt(first.start())
-              .filter(any -> run.isPaxos())
+              .filter(_ -> run.isPaxos())
               .map(sent -> "op " + sent.id().opId());
       if (number > 1) {
         int trigger = Origins.trigger(run, first.start());
@@ -37,7 +37,7 @@ record RequestCaptions(Timeline run) {
             + "retries %s at %s (%sattempt %d)"
                 .formatted(text, receivers, id.map(op -> op + ", ").orElse(""), number);
       }
-      boolean stepBeginsWithCall = operation.call() == step.actions().get(0).index();
+      boolean stepBeginsWithCall = operation.call() == step.actions().getFirst().index();
       return "sends %s to %s%s"
           .formatted(
               stepBeginsWithCall ? "it" : text, receivers, id.map(op -> " as " + op).orElse(""));
@@ -52,7 +52,7 @@ record RequestCaptions(Timeline run) {
   }
 
   private String describeReceivers(List<Arrow> requests) {
-    Arrow first = requests.get(0);
+    Arrow first = requests.getFirst();
     List<Integer> receivers = requests.stream().map(Arrow::to).distinct().toList();
     if (receivers.size() > 1
         && run.peerLanes().stream()
@@ -67,7 +67,7 @@ record RequestCaptions(Timeline run) {
 
   /** The rest of a broadcast, whose arrows this step doesn't show. */
   private List<Arrow> otherRequests(List<Arrow> shown) {
-    Arrow request = shown.get(0);
+    Arrow request = shown.getFirst();
     return IntStream.rangeClosed(run.firstOfStep(request.start()), run.lastOfStep(request.start()))
         .boxed()
         .flatMap(run.arrows()::leaving)
@@ -96,6 +96,6 @@ record RequestCaptions(Timeline run) {
     return (lostReceivers.size() == 1
             ? "; the message to %s is lost"
             : "; the messages to %s are lost")
-        .formatted(ReplyCaptions.listNames(lostReceivers, requests.get(0), run));
+        .formatted(ReplyCaptions.listNames(lostReceivers, requests.getFirst(), run));
   }
 }

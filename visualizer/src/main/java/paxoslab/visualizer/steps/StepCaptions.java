@@ -252,7 +252,7 @@ record StepCaptions(Timeline run) {
     String message =
         replies
             .numbered(request, request.end())
-            .filter(any -> run.isPaxos())
+            .filter(_ -> run.isPaxos())
             .map(name -> sender + "'s " + name)
             .orElse(ReplyCaptions.quotedLabel(request, run) + " from " + sender);
     return "gets "

@@ -86,7 +86,7 @@ final class StepPages implements Pages {
     List<Arrow> awaitable = new ArrayList<>(chapter.drawn().arrows());
     for (Arrow arrow : chapter.drawn().arrows()) {
       for (int index : new int[] {arrow.start(), Math.max(arrow.start(), arrow.end())}) {
-        arrowsByEvent.computeIfAbsent(index, any -> new ArrayList<>(1)).add(arrow);
+        arrowsByEvent.computeIfAbsent(index, _ -> new ArrayList<>(1)).add(arrow);
       }
     }
     chapter.drawn().points().forEach(point -> symbols.put(point, point));
@@ -151,7 +151,7 @@ final class StepPages implements Pages {
 
   private long costOfTurningAt(int step, Set<Arrow> earlierArrows) {
     int last = chapter.indexBefore(step);
-    Action action = steps.get(step).actions().get(0);
+    Action action = steps.get(step).actions().getFirst();
     TraceEvent event = run.event(action.firstEvent());
     boolean beginsRound =
         switch (action.kind()) {

@@ -74,7 +74,7 @@ final class DiagramTransition implements Transition {
     unscheduled.sort(Comparator.comparingInt(this::endIndex));
     int backgroundIndex = fromIndex;
     while (!unscheduled.isEmpty()) {
-      Arrow first = unscheduled.get(0);
+      Arrow first = unscheduled.getFirst();
       List<Arrow> together =
           unscheduled.stream().filter(other -> travelsWith(other, first)).toList();
       unscheduled.removeAll(together);

@@ -127,17 +127,16 @@ final class EventList extends BorderPane {
     searchStatus.setMinWidth(USE_PREF_SIZE);
     filterMenu.setAccessibleText("Saved filters");
     filterMenu.setMinWidth(USE_PREF_SIZE);
-    filterMenu.setOnShowing(e -> fillFilterMenu(settings));
-    searchField.textProperty().addListener((property, oldValue, newValue) -> runQuery());
+    filterMenu.setOnShowing(_ -> fillFilterMenu(settings));
+    searchField.textProperty().addListener((_, _, _) -> runQuery());
     searchField.addEventFilter(KeyEvent.KEY_PRESSED, key -> onSearchKey(key, onSearchClosed));
 
     fitTo(/* screenHeight= */ 0); // The smallest size, until the screen is laid out.
-    list.setCellFactory(view -> new EventCell());
+    list.setCellFactory(_ -> new EventCell());
     list.getSelectionModel()
         .selectedItemProperty()
-        .addListener((property, oldValue, newValue) -> onRowSelected(newValue));
-    list.heightProperty()
-        .addListener((property, oldValue, newValue) -> Platform.runLater(this::scrollToPlayhead));
+        .addListener((_, _, newValue) -> onRowSelected(newValue));
+    list.heightProperty().addListener((_, _, _) -> Platform.runLater(this::scrollToPlayhead));
     setCenter(list);
     getStyleClass().add("events");
   }

@@ -149,11 +149,11 @@ final class HelpPane extends StackPane {
     setVisible(false);
     // Even while hidden, its size would push the player bar out of a small window.
     setMinSize(0, 0);
-    setOnMouseClicked(e -> setVisible(false));
+    setOnMouseClicked(_ -> setVisible(false));
     // Build the labels on demand, because JavaFX would restyle even hidden ones for each theme.
-    visibleProperty().addListener((property, oldValue, newValue) -> buildColumns());
+    visibleProperty().addListener((_, _, _) -> buildColumns());
     // All keys must be visible, even in a small window.
-    layoutBoundsProperty().addListener((property, oldValue, newValue) -> fitFontSize());
+    layoutBoundsProperty().addListener((_, _, _) -> fitFontSize());
   }
 
   /** Chooses the list to show the next time the pane opens. */
@@ -177,7 +177,7 @@ final class HelpPane extends StackPane {
       }
       columns.getChildren().add(column);
     }
-    sheet.getChildren().setAll(mainKeys(sections.get(0).lines().toList()), columns);
+    sheet.getChildren().setAll(mainKeys(sections.getFirst().lines().toList()), columns);
     sheet.setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     fitFontSize();
     getChildren().add(sheet);
@@ -195,7 +195,7 @@ final class HelpPane extends StackPane {
 
   private static GridPane group(List<String> lines) {
     GridPane group = new GridPane();
-    group.add(Styles.label(lines.get(0), "strong"), 0, 0, 2, 1);
+    group.add(Styles.label(lines.getFirst(), "strong"), 0, 0, 2, 1);
     for (int i = 1; i < lines.size(); i++) {
       String[] parts = lines.get(i).split(" {3,}", 2);
       Label key = Styles.label(parts[0], "code");

@@ -83,7 +83,7 @@ final class PlaybackController implements Playback {
   PlaybackController(Runnable onMoved, BooleanSupplier inWhatIf) {
     this.onMoved = onMoved;
     this.inWhatIf = inWhatIf;
-    timer = new Timeline(new KeyFrame(STEP_DURATION, e -> tick()));
+    timer = new Timeline(new KeyFrame(STEP_DURATION, _ -> tick()));
     timer.setCycleCount(Animation.INDEFINITE);
   }
 
@@ -164,7 +164,7 @@ final class PlaybackController implements Playback {
     StepCursor left = cursor();
     int step = left.number();
     setDetail(level);
-    move(playhead -> goToDetails.run());
+    move(_ -> goToDetails.run());
     origins.push(new Origin(previous, left, step, place()));
   }
 
@@ -176,7 +176,7 @@ final class PlaybackController implements Playback {
       goToStep(origin.step);
     } else {
       origins.clear();
-      move(playhead -> setDetail(level));
+      move(_ -> setDetail(level));
     }
   }
 
@@ -370,13 +370,13 @@ final class PlaybackController implements Playback {
   }
 
   void goToStep(int number) {
-    move(playhead -> cursor().goTo(number));
+    move(_ -> cursor().goTo(number));
   }
 
   /** Replays the part of the run that the user has chosen in the overview. */
   void goToPart(OverviewTarget part) {
     leaveBallots();
-    move(playhead -> OverviewStep.open(part, cursor(), run.timeline()));
+    move(_ -> OverviewStep.open(part, cursor(), run.timeline()));
   }
 
   /** True if the first step is an overview, and another step is shown. */
@@ -386,7 +386,7 @@ final class PlaybackController implements Playback {
 
   /** Goes to the first step of the next or previous Paxos instance. */
   void stepByInstance(MoveDirection direction) {
-    move(playhead -> cursor().moveByInstance(direction.isForwards()));
+    move(_ -> cursor().moveByInstance(direction.isForwards()));
   }
 
   /** Pauses at an event index, clamped to the run. */

@@ -125,8 +125,7 @@ final class ReloadBar extends HBox {
    */
   void startPolling() {
     PauseTransition pause = new PauseTransition(POLL_INTERVAL);
-    pause.setOnFinished(
-        e -> check().whenCompleteAsync((done, failure) -> pause.play(), Platform::runLater));
+    pause.setOnFinished(_ -> check().whenCompleteAsync((_, _) -> pause.play(), Platform::runLater));
     pause.play();
   }
 

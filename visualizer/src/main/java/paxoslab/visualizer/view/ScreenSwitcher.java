@@ -76,10 +76,10 @@ final class ScreenSwitcher extends StackPane {
     getChildren().setAll(desk, slideControls, help, blackCover);
     slideControls.minHeightProperty().bind(slide.header.heightProperty());
     blackCover.setVisible(false);
-    blackCover.setOnMouseClicked(e -> unblank());
+    blackCover.setOnMouseClicked(_ -> unblank());
     addEventFilter(
         MouseEvent.MOUSE_MOVED,
-        e -> {
+        _ -> {
           if (current() == slide) {
             slideControls.reveal(Pos.TOP_LEFT); // Covers only the run's title.
 
@@ -106,7 +106,7 @@ final class ScreenSwitcher extends StackPane {
   // ---- switching ----
 
   Node current() {
-    return getChildren().get(0);
+    return getChildren().getFirst();
   }
 
   /** Replaces the current screen. */

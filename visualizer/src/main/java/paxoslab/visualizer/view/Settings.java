@@ -26,7 +26,7 @@ final class Settings {
     this.folder = folder;
     try (Reader in = Files.newBufferedReader(file("visualizer.properties"))) {
       values.load(in);
-    } catch (IOException | IllegalArgumentException e) {
+    } catch (IOException | IllegalArgumentException _) {
       values.clear();
     }
   }
@@ -65,7 +65,7 @@ final class Settings {
     try (Stream<String> lines = Files.lines(file("recent.txt"))) {
       // Another operating system may have written names that aren't valid paths here.
       return lines.map(File::new).filter(File::isFile).map(File::toPath).toList();
-    } catch (IOException | UncheckedIOException e) {
+    } catch (IOException | UncheckedIOException _) {
       return List.of();
     }
   }

@@ -42,7 +42,7 @@ final class SlideControls extends HBox {
             Styles.button(Icon.GALLERY, "Gallery", "The gallery (G)", gallery),
             Styles.button(Icon.CLOSE, "Leave", "Leave presentation mode (Esc)", leave));
     getChildren().forEach(button -> button.setFocusTraversable(false));
-    hideTimer.setOnFinished(e -> setVisible(false));
+    hideTimer.setOnFinished(_ -> setVisible(false));
     setVisible(false);
   }
 

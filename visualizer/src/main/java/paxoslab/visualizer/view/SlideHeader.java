@@ -58,13 +58,13 @@ final class SlideHeader extends HBox {
     this.player = player;
     this.lecture = lecture;
 
-    nextLectureLink.setOnAction(e -> lecture.openAdjacent(FORWARDS));
+    nextLectureLink.setOnAction(_ -> lecture.openAdjacent(FORWARDS));
     nextLectureLink.setFocusTraversable(false);
     HBox hints =
         Styles.growing(
             Styles.styled(new HBox(keysHint, detailHint, overviewHint, whatIfHint), "hints"));
-    overviewHint.setOnMouseClicked(e -> player.goToStart());
-    detailHint.setOnMouseClicked(e -> player.changeDetail(BACKWARDS));
+    overviewHint.setOnMouseClicked(_ -> player.goToStart());
+    detailHint.setOnMouseClicked(_ -> player.changeDetail(BACKWARDS));
     positionLabel.setMinWidth(USE_PREF_SIZE);
     getChildren().addAll(title, phaseLegend, hints, nextLectureLink, positionLabel, stopDots);
     getStyleClass().add("slide-head");

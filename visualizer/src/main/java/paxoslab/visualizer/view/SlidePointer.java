@@ -33,7 +33,7 @@ final class SlidePointer {
   private @Nullable ClickableMessage selected;
 
   /** Receives the index of a node that was clicked. */
-  IntConsumer onNode = lane -> {};
+  IntConsumer onNode = _ -> {};
 
   /**
    * Listens to a canvas. {@code ring} returns empty while the canvas shows a space-time diagram or

@@ -67,7 +67,7 @@ final class TopBar extends HBox {
     resumeButton =
         Styles.textButton(
             "Take control", "Continue this run (L)", window.cluster.liveRuns::resume, "framed");
-    screens.desk.debugging.addListener((property, oldValue, newValue) -> update());
+    screens.desk.debugging.addListener((_, _, _) -> update());
     String galleryTooltip = "The gallery, and the runs opened last (G)";
     galleryButton = Styles.button(Icon.GALLERY, "Gallery", galleryTooltip, window::toggleStart);
     Button theme = Styles.button(Icon.THEME, "", "Dark or light (T)", window::otherTheme);
@@ -89,7 +89,7 @@ final class TopBar extends HBox {
             more);
     getStyleClass().addAll("below", "bar", "top-bar");
     widthProperty()
-        .addListener((property, oldValue, newValue) ->
+        .addListener((_, _, newValue) ->
             adaptToWidth(newValue.doubleValue() >= MIN_WIDTH_FOR_LABELS, openButton));
   }
 
@@ -134,7 +134,7 @@ final class TopBar extends HBox {
             Styles.menuItem("Note on this event (Ctrl+N)", window.notes::openEditor),
             Styles.menuItem("Search the events (/)", screens::openSearch),
             Styles.menuItem("Export as an image or page (Ctrl+E)", controls.files()::export));
-    menu.setOnShowing(e -> {
+    menu.setOnShowing(_ -> {
       boolean hasViolation =
           window.showsRun() && !window.run().timeline().findingIndexes().isEmpty();
       itemsNeedingViolation.forEach(item -> item.setVisible(hasViolation));

@@ -96,11 +96,11 @@ final class TraceOpener {
       Steps.of(screen.timeline(), LectureStops.of(screen.timeline()), screen.quotableSources())
           .get(0);
       onUiThreadUnlessCancelled(request, () -> showRun(request, file, screen));
-    } catch (CancellationException e) {
+    } catch (CancellationException _) {
       // stop() has already reported this.
     } catch (IOException e) {
       reportFailure(request, e.getMessage() == null ? "can't read " + path : e.getMessage());
-    } catch (OutOfMemoryError e) {
+    } catch (OutOfMemoryError _) {
       reportFailure(request, path + " doesn't fit into memory; LAB_JAVA_ARGS=-Xmx8g gives more");
     } catch (RuntimeException | Error e) {
       reportFailure(request, "reading " + path + " failed: " + e);
@@ -115,7 +115,7 @@ final class TraceOpener {
   private static @Nullable Notes readNotes(Path trace, TraceFile file) {
     try {
       return Notes.of(trace.toAbsolutePath(), file);
-    } catch (IOException e) {
+    } catch (IOException _) {
       return null;
     }
   }

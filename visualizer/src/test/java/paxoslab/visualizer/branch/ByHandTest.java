@@ -224,8 +224,8 @@ class ByHandTest {
   void savedRunCanBeReplayedAndContinued() throws Exception {
     WhatIf live = begin();
     Branch run = live.branchFrom(live.original(), LiveStep.start(1, 4, "a/b \"c\""));
-    run = deliver(live, run, waiting(run).get(0));
-    run = live.branchFrom(run, end(find(run, waiting(run).get(0)), Kind.DROP));
+    run = deliver(live, run, waiting(run).getFirst());
+    run = live.branchFrom(run, end(find(run, waiting(run).getFirst()), Kind.DROP));
     run = live.waitForNextEvent(run).orElseThrow();
     run = live.branchFrom(run, LiveStep.start(0, 4, ""));
     Path file = directory.resolve("live.jsonl.gz");
@@ -237,7 +237,7 @@ class ByHandTest {
     WhatIf back = WhatIf.of(read, REFERENCE);
     Branch reopened = back.original();
     assertThat(waiting(reopened)).isEqualTo(waiting(run));
-    Branch on = back.branchFrom(reopened, Runs.changes(reopened, reopened.lastStep()).get(0));
+    Branch on = back.branchFrom(reopened, Runs.changes(reopened, reopened.lastStep()).getFirst());
     assertExtendsParent(on, run);
   }
 

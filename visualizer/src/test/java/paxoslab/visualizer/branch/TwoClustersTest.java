@@ -105,7 +105,7 @@ class TwoClustersTest {
                       pool,
                       new LocalHosts(rule.solution(ROOT)),
                       read,
-                      (input, next) -> {})))
+                      (_, _) -> {})))
           .isEmpty();
     }
   }

@@ -282,7 +282,7 @@ class WhatIfOutcomeTest {
   void buggyStepIsBlamedEvenAfterAValueIsChosen() throws Exception {
     Path file = ROOT.resolve("docs/gallery/04-why-the-highest.jsonl");
     Timeline noted = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
-    WhatIfOutcome came = of(file, "drop accept 6 \"v0\" from p0 to p2", branch -> noted);
+    WhatIfOutcome came = of(file, "drop accept 6 \"v0\" from p0 to p2", _ -> noted);
     assertThat(steps(came.parentSummary()).get(2)).startsWith("But p0 asks for \"v0\"");
     assertThat(came.parentSummary().buggyEvents())
         .hasSameElementsAs(came.parentSummary().events().subList(2, 4));
@@ -294,7 +294,7 @@ class WhatIfOutcomeTest {
     Timeline lecture = new Timeline(TraceReader.read(file).trace(), Notes.of(file));
     WhatIf tree = RecordedWhatIfs.of(lecture).tree().orElseThrow();
     for (WhatIfChange fate :
-        NamedMessage.allIn(lecture, tree.original()).get(0).message().otherFates()) {
+        NamedMessage.allIn(lecture, tree.original()).getFirst().message().otherFates()) {
       Branch branch = tree.branchFrom(tree.original(), fate);
       WhatIfOutcome came = WhatIfOutcome.of(branch, lecture, RunSources.NONE);
 
@@ -392,7 +392,7 @@ class WhatIfOutcomeTest {
     String vote = "the reply \"yes in term 1\" from s2 to s1";
     WhatIfOutcome came = of("labs/raft/gallery/01-election", "delay " + vote + " by 1 s");
     assertThat(came.heading()).endsWith("s1 leads term 1 all the same");
-    assertThat(steps(came.branchSummary()).get(0)).startsWith("s1 leads term 1");
+    assertThat(steps(came.branchSummary()).getFirst()).startsWith("s1 leads term 1");
   }
 
   @Test

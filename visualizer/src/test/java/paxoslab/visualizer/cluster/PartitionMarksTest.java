@@ -45,7 +45,7 @@ class PartitionMarksTest {
     List.of(cuts).forEach(trace::partition);
     Timeline run = new Timeline(trace.build());
     Ring ring = new Ring(run, new Box(0, 0, 700, 460));
-    Pen pen = new Pen(Theme.LIGHT, (text, font) -> 0, SCALE);
+    Pen pen = new Pen(Theme.LIGHT, (_, _) -> 0, SCALE);
     var nodes = IntStream.range(0, NODES).mapToObj(lane -> Protocol.of(run).node(0, lane)).toList();
     new PartitionMarks(run, run.size() - 1, nodes, ring, pen).draw();
     Drawing drawing = new Drawing(700 * SCALE, 460 * SCALE, pen.theme.ground(), pen.marks);
@@ -78,11 +78,11 @@ class PartitionMarksTest {
     trace.partition("0 | 1");
     Timeline run = new Timeline(trace.build());
     var nodes = run.peerLanes().stream().map(lane -> Protocol.of(run).node(0, lane)).toList();
-    Pen pen = new Pen(Theme.LIGHT, (text, font) -> 0, SCALE);
+    Pen pen = new Pen(Theme.LIGHT, (_, _) -> 0, SCALE);
     PartitionMarks marks =
         new PartitionMarks(run, 0, nodes, new Ring(run, new Box(0, 0, 700, 460)), pen);
 
-    int cutOff = run.cuts().get(0).cutOff(run).get(0);
+    int cutOff = run.cuts().getFirst().cutOff(run).getFirst();
     int untinted = Theme.LIGHT.faint(Theme.LIGHT.second(), 0);
     assertThat(marks.tint(cutOff)).isNotEqualTo(untinted);
     assertThat(marks.tint(1 - cutOff)).isEqualTo(untinted);

@@ -34,7 +34,7 @@ class RecordedRunsTest {
   private static final TextMeasure MEASURE = ImagePainter.measure().remembering();
 
   private static final NodeCard CARD =
-      new NodeCard(0, List.of(), List.of(), 0, Set.of(), row -> {}, path -> {});
+      new NodeCard(0, List.of(), List.of(), 0, Set.of(), _ -> {}, _ -> {});
 
   static Stream<Path> galleries() {
     Path root = ProjectRoot.ofProcess();

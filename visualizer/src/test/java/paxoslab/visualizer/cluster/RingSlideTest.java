@@ -164,7 +164,7 @@ class RingSlideTest {
         majority.members().stream()
             .map(lane -> Protocol.of(run).node(index, lane).log().get(majority.position()).text())
             .filter(text -> !text.equals(majority.value()))
-            .forEach(text -> expected.add(majority.value()));
+            .forEach(_ -> expected.add(majority.value()));
       }
     }
     for (int other : List.of(0, index, run.size() - 1)) {

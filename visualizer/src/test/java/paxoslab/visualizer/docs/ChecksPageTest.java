@@ -89,7 +89,7 @@ class ChecksPageTest {
   @Test
   void everyRuleCheckedOnTracesHasADiagram() {
     List<String> checked =
-        new Checks(new HandRun(3).trace().header(), finding -> {})
+        new Checks(new HandRun(3).trace().header(), _ -> {})
             .rules().stream().map(rule -> rule.id()).toList();
     List<String> all = new ArrayList<>(checked);
     List.of(

@@ -15,7 +15,7 @@ import paxoslab.trace.Finding;
 
 /** Runs a code example as part of a peer, to find out which rule it violates. */
 final class Misbehaviour {
-  private static final LessonMethod LESSON = LessonMethod.in(List.of(OneStart.class)).get(0);
+  private static final LessonMethod LESSON = LessonMethod.in(List.of(OneStart.class)).getFirst();
 
   /** Defaults for the members that an example omits, so that only the example is at fault. */
   private static final String BASE =

@@ -93,7 +93,7 @@ class BallotScreensTest {
                       && line.from().x() < box.right())
                   || (mark instanceof Mark.Path path
                       && path.points().contains(reply)
-                      && path.points().get(0).x() < box.right()));
+                      && path.points().getFirst().x() < box.right()));
     }
     assertThat(steps.get(steps.size() - 2).text().sentence())
         .containsSubsequence("prepare 12", "while", "accept 9");

@@ -161,7 +161,7 @@ final class ClaimAudit {
               lanes.containsAll(voters(send, TraceEvent.Reply.class)) && 2 * lanes.size() > peers;
           case MINORITY ->
               2 * Math.max(lanes.size(), voters(send, TraceEvent.Reply.class).size()) <= peers;
-          case ADOPTED -> claim.votes().get(0).value().equals(run.matter().value(now));
+          case ADOPTED -> claim.votes().getFirst().value().equals(run.matter().value(now));
           case REJECTED -> claim.votes().stream().noneMatch(Vote::granted);
           case GRANTED -> claim.votes().stream().allMatch(Vote::granted);
           case STRANDED -> run.faultsAfter(now).isDown(run.lane(send));
@@ -306,7 +306,7 @@ final class ClaimAudit {
               && !Protocol.of(run).logCell(run.firstOfStep(now) - 1, lane, instance).decided(),
           "doesn't learn at this moment in the log",
           lane);
-      int first = run.matter().instance(points.get(0));
+      int first = run.matter().instance(points.getFirst());
       require(
           first <= instance
               && IntStream.rangeClosed(first, instance)

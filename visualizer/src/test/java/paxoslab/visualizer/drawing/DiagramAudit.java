@@ -186,8 +186,8 @@ final class DiagramAudit {
     return drawing.marks(Mark.Area.class).stream()
         .map(Mark.Area::points)
         .filter(corners -> corners.size() == 6)
-        .filter(corners -> corners.stream().skip(1).allMatch(at -> at.y() > corners.get(0).y()))
-        .map(corners -> corners.get(0).toward(corners.get(3), 0.5));
+        .filter(corners -> corners.stream().skip(1).allMatch(at -> at.y() > corners.getFirst().y()))
+        .map(corners -> corners.getFirst().toward(corners.get(3), 0.5));
   }
 
   private void checkBolt(Point at) {
@@ -268,7 +268,7 @@ final class DiagramAudit {
       int node =
           view.lanes().stream()
               .filter(lane -> view.y(lane) <= at.y())
-              .reduce((above, below) -> below)
+              .reduce((_, below) -> below)
               .orElse(-1);
       List<String> known = facts.knownTo(node, run.lastOfStep(present));
       checkValues(words.text(), known);
@@ -343,11 +343,11 @@ final class DiagramAudit {
     if (corners.size() != 5
         || frame.width() != 2
         || view.ribbon() == 0
-        || corners.get(0).x() < layout.left()) {
+        || corners.getFirst().x() < layout.left()) {
       return;
     }
-    int node = nodeAt((corners.get(0).y() + corners.get(2).y()) / 2);
-    double left = corners.get(0).x();
+    int node = nodeAt((corners.getFirst().y() + corners.get(2).y()) / 2);
+    double left = corners.getFirst().x();
     double right = corners.get(2).x();
     int begins =
         indexes()

@@ -127,7 +127,7 @@ class DiagramsMatchTracesTest {
         List.of(start));
     Timeline run = new Timeline(b.build());
 
-    assertThat(ProofPoint.listFor(run.trace().findings().get(0), run))
+    assertThat(ProofPoint.listFor(run.trace().findings().getFirst(), run))
         .hasExactlyElementsOfTypes(ProofPoint.Numbered.class, ProofPoint.Reason.class);
   }
 
@@ -137,7 +137,7 @@ class DiagramsMatchTracesTest {
     int start = b.start(0, 0, "x");
     b.finding("max-law", start, 0, "The violation.", List.of(start));
     Trace trace = b.build();
-    Finding failure = trace.findings().get(0);
+    Finding failure = trace.findings().getFirst();
     Finding warning =
         new Finding(
             ViolatedRule.withId("ballot-fresh"),

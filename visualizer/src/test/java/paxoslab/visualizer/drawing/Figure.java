@@ -63,7 +63,7 @@ public final class Figure {
 
   /** Adds a moment after the last event, so that no event is current or in the future. */
   private static Trace withEnd(Trace trace) {
-    TraceEvent last = trace.events().get(trace.events().size() - 1);
+    TraceEvent last = trace.events().getLast();
     List<TraceEvent> events = new ArrayList<>(trace.events());
     events.add(new TraceEvent.Caption(last.id() + 1, last.t(), ""));
     return new Trace(trace.header(), trace.choices(), events, trace.findings());

@@ -97,7 +97,7 @@ final class GeometryAudit {
     } else if (shape instanceof Mark.Area area && area.points().size() > 3) {
       // Three corners make an arrowhead.
       Path2D outline = new Path2D.Double();
-      outline.moveTo(area.points().get(0).x(), area.points().get(0).y());
+      outline.moveTo(area.points().getFirst().x(), area.points().getFirst().y());
       area.points().forEach(corner -> outline.lineTo(corner.x(), corner.y()));
       return outline.contains(point.x(), point.y());
     }

@@ -95,12 +95,12 @@ class GroupLanesTest {
               history.moves(shard).stream()
                   .filter(move -> move.arrives() <= step.shown())
                   .map(ShardHistory.Move::to)
-                  .reduce(history.initialOwner(), (earlier, later) -> later);
+                  .reduce(history.initialOwner(), (_, later) -> later);
           if (owner == group) {
             owned.add(shard);
           }
         }
-        double y = layout.view().y(history.groups().get(group).nodes().get(0));
+        double y = layout.view().y(history.groups().get(group).nodes().getFirst());
         Point now = new Point(layout.x(step.shown()) + 4, y - 4);
         boolean hasBar =
             layout.drawing().marks(Mark.Box.class).stream()

@@ -171,7 +171,7 @@ class LabPictureTest {
   @Test
   void eachRequestForAnOperationIsShownWithItsEffect(@TempDir Path folder) throws IOException {
     Path gallery = ProjectRoot.ofProcess().resolve("labs/counter/gallery/late-copy.jsonl");
-    List<String> run = new ArrayList<>(List.of(Files.readAllLines(gallery).get(0)));
+    List<String> run = new ArrayList<>(List.of(Files.readAllLines(gallery).getFirst()));
     run.add(event(0, 0, "call\",\"peer\":1,\"op\":\"add\",\"seq\":0,\"key\":\"\"," + value(5)));
     for (int i = 0; i < 2; i++) {
       int sent = 5 * i + 1;
@@ -311,7 +311,7 @@ class LabPictureTest {
         twice.events().stream()
             .filter(event -> event instanceof TraceEvent.Reply r && r.to() == 9 && r.from() > 2)
             .filter(event -> !Replies.isOk(((TraceEvent.Reply) event).msg()))
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .orElseThrow();
     String text = "c0's operation 1, append(a, \"1\"), is still not complete after 30 s.";
     List<Integer> proof = List.of(refusal.id());
@@ -361,7 +361,7 @@ class LabPictureTest {
   @Test
   void aViolationShowsWhatItsServerHadReceived(@TempDir Path folder) throws IOException {
     Trace run = ShardRuns.olderCopy(folder);
-    Finding found = run.findings().get(0);
+    Finding found = run.findings().getFirst();
     TraceEvent heard =
         run.events().stream()
             .filter(
@@ -397,8 +397,9 @@ class LabPictureTest {
     assertThat(sent).hasSize(1);
     assertThat(drawing.marks(Mark.Disc.class))
         .as("the mark stands where the message leaves")
-        .filteredOn(disc -> disc.centre().x() == sent.get(0).from().x())
-        .anyMatch(disc -> Math.abs(disc.centre().y() - sent.get(0).from().y()) < 2 * disc.radius());
+        .filteredOn(disc -> disc.centre().x() == sent.getFirst().from().x())
+        .anyMatch(
+            disc -> Math.abs(disc.centre().y() - sent.getFirst().from().y()) < 2 * disc.radius());
   }
 
   /** Requests are lost in this run, and none of those is drawn. */
@@ -506,7 +507,7 @@ class LabPictureTest {
             .filter(body -> body.type().endsWith("PrepareReply"))
             .toList();
 
-    assertThat(RecordLabels.label(promises.get(0)).orElseThrow()).contains("no snapshot");
-    assertThat(RecordLabels.reportLabel(promises.get(0)).orElseThrow()).contains("no snapshot");
+    assertThat(RecordLabels.label(promises.getFirst()).orElseThrow()).contains("no snapshot");
+    assertThat(RecordLabels.reportLabel(promises.getFirst()).orElseThrow()).contains("no snapshot");
   }
 }

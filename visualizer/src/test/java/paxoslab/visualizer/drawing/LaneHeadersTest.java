@@ -49,7 +49,7 @@ class LaneHeadersTest {
 
   /** The same run, at whose end a peer still holds a value. */
   private static Trace kept(Trace run, int peer) {
-    int end = run.events().get(run.events().size() - 1).id();
+    int end = run.events().getLast().id();
     String text = "p%d still holds the value of instance 0, though its min() is 1".formatted(peer);
     Finding kept =
         new Finding(

@@ -26,7 +26,7 @@ class LaneLogsTest {
     Labs.tryLoad("raft", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8b-early-commit.jsonl");
     Trace run = TraceFile.open(file).trace();
-    Finding original = run.findings().get(0);
+    Finding original = run.findings().getFirst();
     Finding other =
         original.saying(verdict).at(original.at() - earlier, accused).shownBy(List.of(), null);
     Timeline timeline =

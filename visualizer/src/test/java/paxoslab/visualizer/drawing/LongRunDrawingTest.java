@@ -77,7 +77,7 @@ class LongRunDrawingTest {
     int prepare = Theme.DARK.phase(Phase.PREPARE);
     int ahead = Theme.DARK.faint(prepare, 0.45);
     assertThat(drawing.marks(Mark.Box.class)).extracting(Mark::ink).contains(prepare, ahead);
-    Mark.Box last = bars(drawing).get(bars(drawing).size() - 1);
+    Mark.Box last = bars(drawing).getLast();
     assertThat(last.x()).isGreaterThan(1_200);
     assertThat(drawing.marks(Mark.Words.class))
         .filteredOn(words -> words.text().matches("[\\d.]+ m?s"))
@@ -173,6 +173,6 @@ class LongRunDrawingTest {
     assertThat(drawing.marks(Mark.Area.class))
         .filteredOn(area -> area.ink() == Theme.DARK.violation())
         .as("an arrowhead at the left end of the lane")
-        .anyMatch(area -> area.points().get(0).x() < 272);
+        .anyMatch(area -> area.points().getFirst().x() < 272);
   }
 }

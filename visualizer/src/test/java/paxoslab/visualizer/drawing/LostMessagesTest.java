@@ -90,7 +90,7 @@ class LostMessagesTest {
 
   private static boolean touches(Mark.Path way, Mark.Cross cross) {
     Box box = Box.around(cross.centre(), 2 * cross.size(), 2 * cross.size());
-    Point before = way.points().get(0);
+    Point before = way.points().getFirst();
     for (Point point : way.points()) {
       if (box.isCutBy(before, point)) {
         return true;

@@ -138,7 +138,7 @@ final class MarginAudit {
         layout.drawing().marks().stream()
             .takeWhile(mark -> !mark.equals(tick))
             .flatMap(mark -> mark instanceof Mark.Line line ? Stream.of(line) : Stream.empty())
-            .reduce((earlier, later) -> later)
+            .reduce((_, later) -> later)
             .orElseThrow()
             .from()
             .x();
@@ -174,7 +174,7 @@ final class MarginAudit {
         .filter(other -> other.left().x() == cell.left().x() && other.left().y() > y)
         .filter(other -> other.left().y() - y < apart * other.font().size())
         .forEach(other -> require(false, "table: '%s' touches '%s'", cell.text(), other.text()));
-    int lane = view.lanes().stream().filter(l -> view.y(l) <= y).reduce((a, b) -> b).orElse(-1);
+    int lane = view.lanes().stream().filter(l -> view.y(l) <= y).reduce((_, b) -> b).orElse(-1);
     if (cell.text().equals("…")) {
       checkEllipsis(cell, lane);
     }

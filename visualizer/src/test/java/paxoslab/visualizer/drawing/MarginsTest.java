@@ -115,7 +115,7 @@ class MarginsTest {
     int log = b.log(0, "x".repeat(letters), b.start(0, 0, "x"));
     b.finding(HostRules.RUN_LIMITS.id(), log, 0, "The run is too large.", List.of());
     Timeline run = new Timeline(b.build());
-    return ProofPoint.listFor(run.trace().findings().get(0), run).stream()
+    return ProofPoint.listFor(run.trace().findings().getFirst(), run).stream()
         .map(ProofPoint::caption)
         .toList();
   }

@@ -45,7 +45,7 @@ class MomentOfEventsTest {
   @Test
   void thePrimaryOfViewZeroLeadsOnlyAfterItLearnsTheView(@TempDir Path folder) throws IOException {
     String text =
-        Files.readAllLines(recorded("backup", "one-deposit")).get(0)
+        Files.readAllLines(recorded("backup", "one-deposit")).getFirst()
             + """
 
             {"id":0,"t":0,"kind":"send","rpc":0,"from":1,"to":0,\
@@ -78,7 +78,7 @@ class MomentOfEventsTest {
   void aStateTransferChangesTheReceiversViewOnlyIfAcknowledged(@TempDir Path folder)
       throws IOException {
     String text =
-        Files.readAllLines(recorded("backup", "one-deposit")).get(0)
+        Files.readAllLines(recorded("backup", "one-deposit")).getFirst()
             + """
 
             {"id":0,"t":0,"kind":"send","rpc":0,"from":2,"to":1,\
@@ -150,7 +150,7 @@ class MomentOfEventsTest {
             .orElseThrow()
             .points();
 
-    assertThat(edge.get(edge.size() - 1).y()).isGreaterThan(edge.get(0).y() + 10);
+    assertThat(edge.getLast().y()).isGreaterThan(edge.getFirst().y() + 10);
     assertThat(ShardHistory.of(new Timeline(trace)).orElseThrow().moves(0))
         .last()
         .extracting(ShardHistory.Move::leaves)

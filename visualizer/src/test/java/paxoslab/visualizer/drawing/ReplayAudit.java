@@ -72,7 +72,7 @@ final class ReplayAudit {
         promises
             .computeIfAbsent(
                 List.of(arrival.to(), trace.request(arrival).orElseThrow().msg()),
-                any -> new ArrayList<>())
+                _ -> new ArrayList<>())
             .add(index);
       }
     }

@@ -137,9 +137,9 @@ class ReplayScreensTest {
     List<Gap> gaps = bandsBeforeVerdict();
 
     assertThat(gaps).hasSize(1);
-    assertThat(get).isStrictlyBetween(gaps.get(0).before(), gaps.get(0).after());
-    assertThat(gaps.get(0).counts().values()).containsExactly(1);
-    assertThat(texts(steps.get(steps.size() - 1))).contains(gaps.get(0).describe(run));
+    assertThat(get).isStrictlyBetween(gaps.getFirst().before(), gaps.getFirst().after());
+    assertThat(gaps.getFirst().counts().values()).containsExactly(1);
+    assertThat(texts(steps.getLast())).contains(gaps.getFirst().describe(run));
   }
 
   @Test
@@ -177,7 +177,7 @@ class ReplayScreensTest {
   @Test
   void aRiseOfMinHasTheDoneMessageOfEachOtherPeer() throws IOException {
     open("F14");
-    assertThat(pictures.check(steps.get(steps.size() - 1)).routes())
+    assertThat(pictures.check(steps.getLast()).routes())
         .map(Route::arrow)
         .filteredOn(message -> message.to() == 2 && run.carries(message.start()) instanceof SeqArgs)
         .map(Arrow::from)
@@ -193,7 +193,7 @@ class ReplayScreensTest {
   @Test
   void aRoleFromAnEarlierPageDoesNotBeginAtAnUnrelatedArrival() throws IOException {
     open("V03");
-    Step last = steps.get(steps.size() - 1);
+    Step last = steps.getLast();
     DiagramLayout layout = pictures.check(last);
     int firstArrival = last.diagram().events().nextSetBit(0);
     int primary = run.laneNames().indexOf("b0");
@@ -231,9 +231,9 @@ class ReplayScreensTest {
   @Test
   void aNumberedSendWithoutAnArrowSaysSo() throws IOException {
     open("T15");
-    int numberedSend = run.trace().failure().orElseThrow().evidence().get(0);
+    int numberedSend = run.trace().failure().orElseThrow().evidence().getFirst();
 
-    assertThat(pictures.check(steps.get(steps.size() - 1)).routes())
+    assertThat(pictures.check(steps.getLast()).routes())
         .noneMatch(route -> route.arrow().start() == numberedSend);
     assertThat(steps)
         .filteredOn(step -> step.text().sentence().contains("no arrow"))
@@ -274,7 +274,7 @@ class ReplayScreensTest {
             .filter(step -> step.text().sentence().contains(" took "))
             .findFirst()
             .orElseThrow();
-    Arrow request = ((Content.Replay) arrival.diagram()).current().arrows().get(0);
+    Arrow request = ((Content.Replay) arrival.diagram()).current().arrows().getFirst();
     long micros = run.time(request.end()) - run.time(request.start());
 
     assertThat(arrival.text().sentence()).contains(VirtualTime.formatPrecise(micros));
@@ -283,7 +283,7 @@ class ReplayScreensTest {
   @Test
   void aMessageInFlightEndsNearestToItsReceiver() throws IOException {
     open("W01");
-    DiagramLayout layout = pictures.check(steps.get(0));
+    DiagramLayout layout = pictures.check(steps.getFirst());
 
     assertThat(layout.routes())
         .isNotEmpty()
@@ -344,7 +344,7 @@ class ReplayScreensTest {
     StorageLine old = new StorageLine("disk", "round 1", /* bold= */ false, /* muted= */ false);
     StorageLine write = new StorageLine("writing", "round 2", /* bold= */ true, /* muted= */ true);
 
-    assertThat(StorageLine.truncate(List.of(old, old, write), 2).get(0)).isEqualTo(write);
+    assertThat(StorageLine.truncate(List.of(old, old, write), 2).getFirst()).isEqualTo(write);
   }
 
   @ParameterizedTest
@@ -429,7 +429,7 @@ class ReplayScreensTest {
       for (Route route : layout.routes()) {
         if (route.start().x() == layout.left()) {
           int column = run.column(route.arrow().start());
-          assertThat(columnByStart.computeIfAbsent(route.start(), any -> column)).isEqualTo(column);
+          assertThat(columnByStart.computeIfAbsent(route.start(), _ -> column)).isEqualTo(column);
         }
       }
       fans += columnByStart.size() > 2 ? 1 : 0;
@@ -447,7 +447,7 @@ class ReplayScreensTest {
   @Test
   void countsOfOmissionsIncludeHiddenClients() throws IOException {
     open("O07");
-    Gap gap = bandsBeforeVerdict().get(0);
+    Gap gap = bandsBeforeVerdict().getFirst();
     BitSet calls = run.where(event -> event instanceof TraceEvent.Invoke);
     assertThat(gap.counts())
         .containsEntry(Gap.Unit.OPERATION, calls.get(gap.before(), gap.after()).cardinality());
@@ -457,8 +457,8 @@ class ReplayScreensTest {
   @ValueSource(ints = {320, 340, 360, 380, 400})
   void theCountOfAGapStaysAtItsBand(int height) throws IOException {
     open("Z07");
-    Gap gap = bandsBeforeVerdict().get(0);
-    Step verdict = steps.get(steps.size() - 1);
+    Gap gap = bandsBeforeVerdict().getFirst();
+    Step verdict = steps.getLast();
     DiagramLayout layout =
         new Diagram(run, ImagePainter.measure())
             .layOut(
@@ -504,7 +504,7 @@ class ReplayScreensTest {
   void aValueThatOnlyAReplyShowsIsNotSaidToBeStored() throws IOException {
     open("W05");
 
-    assertThat(texts(steps.get(steps.size() - 1))).contains("replies \"\"");
+    assertThat(texts(steps.getLast())).contains("replies \"\"");
   }
 
   @Test
@@ -528,7 +528,7 @@ class ReplayScreensTest {
   @Test
   void theVerdictOnARetryLoopHasOneCount() throws IOException {
     open("K04");
-    Step verdict = steps.get(steps.size() - 1);
+    Step verdict = steps.getLast();
     long requests =
         run.arrows().stream()
             .filter(message -> message.isLost() && run.isClient(message.from()))
@@ -545,7 +545,7 @@ class ReplayScreensTest {
   @ValueSource(strings = {"K04", "M03", "O07", "Z07"})
   void noBandRunsThroughALabel(String name) throws IOException {
     open(name);
-    DiagramLayout layout = pictures.check(steps.get(steps.size() - 1));
+    DiagramLayout layout = pictures.check(steps.getLast());
     List<Mark.Box> boxes = layout.drawing().marks(Mark.Box.class);
     Mark.Box band =
         boxes.stream()
@@ -565,7 +565,7 @@ class ReplayScreensTest {
   @Test
   void aSleepThatOutlastsTheRunIsDrawnAtTheEndOfItsLane() throws IOException {
     open("L05");
-    DiagramLayout layout = pictures.check(steps.get(steps.size() - 1));
+    DiagramLayout layout = pictures.check(steps.getLast());
     double lane = layout.y(run.trace().failure().orElseThrow().peer()).orElseThrow();
     assertThat(layout.labels())
         .filteredOn(label -> label.text().contains("30 s"))
@@ -578,7 +578,7 @@ class ReplayScreensTest {
   @ValueSource(strings = {"K04", "L05", "O03", "O07", "F14"})
   void aFailingRunWithNoStateToExplainOpensOnItsFirstAction(String name) throws IOException {
     open(name);
-    assertThat(steps.get(0).events()).isNotEmpty();
+    assertThat(steps.getFirst().events()).isNotEmpty();
   }
 
   @ParameterizedTest

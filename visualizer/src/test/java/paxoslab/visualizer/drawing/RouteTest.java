@@ -102,7 +102,7 @@ class RouteTest {
     b.after(1_000).deliver(second);
     b.send(3, 2, new GetArgs("k", "c0", 1), -1);
     Timeline run = new Timeline(b.build());
-    DiagramLayout layout = layOut(run, event -> true);
+    DiagramLayout layout = layOut(run, _ -> true);
 
     assertThat(layout.routes()).filteredOn(route -> route.arrow().end() < 0).hasSize(2);
     assertThat(new MessageAudit(run, new TraceFacts(run.trace()), layout).problems(List.of()))
@@ -140,7 +140,7 @@ class RouteTest {
             .layOut(
                 DrawingOptions.of(1600, 900, Theme.DARK),
                 last,
-                new Content.Excerpt(run.where(event -> true)));
+                new Content.Excerpt(run.where(_ -> true)));
 
     assertThat(layout.routes())
         .filteredOn(route -> route.arrow().from() == 0)
@@ -176,7 +176,7 @@ class RouteTest {
   }
 
   private static boolean begins(Mark.Path way, Box sign) {
-    Point start = way.points().get(0);
+    Point start = way.points().getFirst();
     return sign.isCutBy(start, start);
   }
 

@@ -55,15 +55,14 @@ record SeededBug(String lab, FaultFile fault) {
       Part part = Part.valueOf(fault.part());
       tests = part.lessons();
       Map<String, String> correct = part.sources("reference", ROOT).files();
-      trial =
-          TRIALS.computeIfAbsent(part, any -> new FaultTrial(FaultTrial.student(correct), tests));
+      trial = TRIALS.computeIfAbsent(part, _ -> new FaultTrial(FaultTrial.student(correct), tests));
     } else {
       Labs.tryLoad(lab, ROOT);
       InstalledLab installed = Labs.find(lab, ROOT);
       tests = LessonMethod.of(installed);
       trial =
           TRIALS.computeIfAbsent(
-              lab, any -> new FaultTrial(installed.referenceInStudentPackage(ROOT), tests));
+              lab, _ -> new FaultTrial(installed.referenceInStudentPackage(ROOT), tests));
     }
     // The test that the bug's file names is much cheaper than a search of all.
     try (CarrierPool pool = new CarrierPool()) {

@@ -76,7 +76,8 @@ class ShardValuesTest {
     ShardRuns.readAndHandedOver("1", "2", folder);
     Timeline run = edited(folder, "\"value\":\"2\"", "\"other\":\"b\",\"value\":\"2\"");
 
-    assertThat(ShardHistory.of(run).orElseThrow().moves().get(0).values()).containsEntry("a", "");
+    assertThat(ShardHistory.of(run).orElseThrow().moves().getFirst().values())
+        .containsEntry("a", "");
   }
 
   @Test
@@ -85,8 +86,8 @@ class ShardValuesTest {
     DiagramLayout layout =
         new Diagram(run, (text, font) -> text.length() * font.size() * 0.5)
             .layOut(DrawingOptions.of(300, 600, Theme.DARK), run.size() - 1, Content.Run.PROOF);
-    int arrives = ShardHistory.of(run).orElseThrow().moves().get(0).arrives();
-    var outline = layout.drawing().marks(Mark.Area.class).get(0).points();
+    int arrives = ShardHistory.of(run).orElseThrow().moves().getFirst().arrives();
+    var outline = layout.drawing().marks(Mark.Area.class).getFirst().points();
     double lowest = outline.stream().mapToDouble(Point::y).max().orElseThrow();
 
     assertThat(outline.stream().filter(at -> at.y() == lowest).mapToDouble(Point::x).min())
@@ -100,7 +101,7 @@ class ShardValuesTest {
     edited(folder, "\"rpc\":3,\"from\":3", "\"rpc\":3,\"from\":0");
     Timeline run = edited(folder, "\"from\":6,\"to\":3", "\"from\":6,\"to\":0");
 
-    assertThat(ShardHistory.of(run).orElseThrow().moves().get(0).from()).isZero();
+    assertThat(ShardHistory.of(run).orElseThrow().moves().getFirst().from()).isZero();
     assertThat(draw(run).marks(Mark.Area.class)).as("a strand in two pieces").hasSize(2);
   }
 
@@ -185,7 +186,7 @@ class ShardValuesTest {
     List<Mark.Words> quoted =
         draw(run).marks(Mark.Words.class).stream().filter(w -> w.text().startsWith("\"")).toList();
     return quoted.stream()
-        .filter(words -> words.font().equals(quoted.get(quoted.size() - 1).font()))
+        .filter(words -> words.font().equals(quoted.getLast().font()))
         .map(Mark.Words::text)
         .toList();
   }

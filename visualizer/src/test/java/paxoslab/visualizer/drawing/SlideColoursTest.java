@@ -131,7 +131,7 @@ class SlideColoursTest {
       return covers(path.points(), path.width(), at);
     } else if (mark instanceof Mark.Area area) {
       Path2D shape = new Path2D.Double();
-      shape.moveTo(area.points().get(0).x(), area.points().get(0).y());
+      shape.moveTo(area.points().getFirst().x(), area.points().getFirst().y());
       area.points().forEach(corner -> shape.lineTo(corner.x(), corner.y()));
       return shape.contains(at.x(), at.y());
     }

@@ -118,7 +118,7 @@ final class StepOrderAudit {
         shownByVoter
             .computeIfAbsent(
                 List.of(event.peer(), lookUp.request(event).orElseThrow().msg()),
-                any -> new HashMap<>())
+                _ -> new HashMap<>())
             .merge(arrival.from(), stepOf.containsKey(event.id()), Boolean::logicalOr);
       } else if (event instanceof TraceEvent.Send send
           && send.msg() instanceof AcceptArgs accept
@@ -127,7 +127,7 @@ final class StepOrderAudit {
             shownByVoter.remove(
                 List.<Object>of(send.from(), new PrepareArgs(accept.seq(), accept.n())));
         boolean matters =
-            trace.findings().isEmpty() || steps.get(steps.size() - 1).events().contains(send.id());
+            trace.findings().isEmpty() || steps.getLast().events().contains(send.id());
         if (matters && voters != null && voters.containsValue(false)) {
           problems.add("majority: promises are missing before " + caption(stepOf.get(send.id())));
         }

@@ -60,7 +60,7 @@ final class StepPictureAudit {
 
     DiagramLayout previous = null;
     List<Labels.Written> finalLabels =
-        steps.isEmpty() ? List.of() : check(steps.get(steps.size() - 1)).labels();
+        steps.isEmpty() ? List.of() : check(steps.getLast()).labels();
     for (Step step : steps) {
       DiagramLayout layout = check(step);
       if (previous != null) {

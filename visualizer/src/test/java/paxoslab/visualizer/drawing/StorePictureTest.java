@@ -115,7 +115,7 @@ class StorePictureTest {
   @Test
   void thePlayheadMarksADrawnStepEvenIfItsLastEventIsOmitted() {
     Timeline run = new Timeline(StoreSample.healthy());
-    int last = run.lastOfStep(Operations.of(run).all().get(0).call());
+    int last = run.lastOfStep(Operations.of(run).all().getFirst().call());
     BitSet kept = new BitSet();
     kept.set(0, run.size());
     List<Mark.Box> whole = now(run, last, kept);
@@ -144,9 +144,9 @@ class StorePictureTest {
     Mark.Area head =
         drawing.marks(Mark.Area.class).stream()
             .filter(mark -> mark.ink() == THEME.violation())
-            .max(Comparator.comparing(mark -> mark.points().get(0).y()))
+            .max(Comparator.comparing(mark -> mark.points().getFirst().y()))
             .orElseThrow();
-    assertThat(head.points().get(0).x()).isGreaterThan(held.left().x());
+    assertThat(head.points().getFirst().x()).isGreaterThan(held.left().x());
     assertThat(texts(drawing)).contains("c1's result equals this stale value");
     assertThat(texts(draw(run, Operations.of(run).all().get(5).call())))
         .as("not known yet")

@@ -27,7 +27,7 @@ final class TraceFacts {
     events = trace.events();
     for (int i = 0; i < events.size(); i++) {
       Map<String, Integer> known =
-          texts.computeIfAbsent(events.get(i).peer(), any -> new HashMap<>());
+          texts.computeIfAbsent(events.get(i).peer(), _ -> new HashMap<>());
       for (String text : texts(i)) {
         known.putIfAbsent(text, i);
       }

@@ -47,7 +47,7 @@ class BundleGalleryRecorderTest {
 
     assertThat(files)
         .containsOnlyKeys(
-            ROOT.resolve("labs/kv/gallery").toFile().list((in, name) -> !name.endsWith(".md")));
+            ROOT.resolve("labs/kv/gallery").toFile().list((_, name) -> !name.endsWith(".md")));
     assertThat(new String(files.get("old-value.jsonl"), StandardCharsets.UTF_8))
         .contains("PrepareArgs")
         .doesNotContainIgnoringCase("raft");

@@ -72,8 +72,8 @@ class CourseGalleryTest {
   void aCaptionOrQuestionIsMergedWithTheAddedRunsNotes() throws IOException {
     Path trace = Files.copy(GALLERY.resolve("01-one-proposer.jsonl"), root.resolve("run.jsonl"));
     List<TraceEvent> events = TraceReader.read(trace).trace().events();
-    int first = events.get(0).id();
-    int last = events.get(events.size() - 1).id();
+    int first = events.getFirst().id();
+    int last = events.getLast().id();
     Note asked =
         new Note(
             "Look.",
@@ -125,7 +125,7 @@ class CourseGalleryTest {
     Trace run = TraceReader.read(trace).trace();
     Path page = root.resolve("run.html");
     new RunExporter(new Timeline(run), SnapshotOptions.DEFAULT)
-        .write(RunSources.NONE, ExportKind.HTML, page, percent -> {});
+        .write(RunSources.NONE, ExportKind.HTML, page, _ -> {});
     Path added = own().add(page, "A page", "", "", SandboxPolicy.of(root));
     assertThat(TraceReader.read(added).trace().events()).isEqualTo(run.events());
     assertThat(warnings).isEmpty();

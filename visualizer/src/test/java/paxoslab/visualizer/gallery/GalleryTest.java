@@ -129,11 +129,11 @@ class GalleryTest {
   private String refusal(String... options) {
     picocli.CommandLine gallery = new picocli.CommandLine(new GalleryCommand(directory));
     List<String> said = new ArrayList<>();
-    gallery.setExecutionExceptionHandler((refusal, line, parsed) -> {
+    gallery.setExecutionExceptionHandler((refusal, _, _) -> {
       said.add(refusal.getMessage());
       return 2;
     });
     assertThat(gallery.execute(options)).isEqualTo(2);
-    return said.get(0);
+    return said.getFirst();
   }
 }

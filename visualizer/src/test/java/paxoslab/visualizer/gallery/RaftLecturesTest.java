@@ -36,7 +36,7 @@ class RaftLecturesTest {
   void figure8EndsWithACommitInTheLeadersOwnTerm() throws IOException {
     Timeline run = lecture("figure-8");
 
-    assertThat(logs(run, LectureStops.of(run).notes().lastKey()).get(0))
+    assertThat(logs(run, LectureStops.of(run).notes().lastKey()).getFirst())
         .containsExactly(
             new Cell("new", 2, Cell.Status.DECIDED, ""),
             new Cell("old", 4, Cell.Status.DECIDED, ""));

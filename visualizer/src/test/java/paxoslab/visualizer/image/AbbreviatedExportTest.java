@@ -32,7 +32,7 @@ class AbbreviatedExportTest {
   private Path export(Trace run, ExportKind kind, String name) throws IOException {
     Path file = directory.resolve(name);
     new RunExporter(new Timeline(run), SnapshotOptions.DEFAULT)
-        .write(RunSources.NONE, kind, file, percent -> {});
+        .write(RunSources.NONE, kind, file, _ -> {});
     return file;
   }
 

@@ -24,7 +24,7 @@ class LessonStoryTest {
     Path root = ProjectRoot.ofProcess();
     Labs.tryLoad("raft", root);
     Trace run = TraceFile.open(root.resolve("labs/raft/gallery/forgotten-vote.jsonl")).trace();
-    int last = run.events().get(run.events().size() - 1).id();
+    int last = run.events().getLast().id();
     Finding finding =
         new Finding(ViolatedRule.withId("lesson"), Severity.HARD, last, -1, text, List.of(), null);
     return new Trace(run.header(), run.choices(), run.events(), List.of(finding));

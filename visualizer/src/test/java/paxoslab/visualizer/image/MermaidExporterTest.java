@@ -58,7 +58,7 @@ class MermaidExporterTest {
     Path file = directory.resolve("long.mmd");
     Optional<String> told =
         new RunExporter(new Timeline(LongSample.of(6_000)), SnapshotOptions.DEFAULT)
-            .write(RunSources.NONE, ExportKind.MMD, file, percent -> {});
+            .write(RunSources.NONE, ExportKind.MMD, file, _ -> {});
     assertThat(Files.readString(file)).hasSizeBetween(30_000, 50_000);
     assertThat(told).get().asString().contains("only events", "--from");
   }

@@ -24,7 +24,7 @@ class PageOverviewTest {
                 ExportedSteps.select(run, RunSources.NONE, options, 100, "a page"),
                 options.range().excerpt(run, 1, options.at()),
                 options)
-            .page(LectureLinks.NONE, percent -> {});
+            .page(LectureLinks.NONE, _ -> {});
 
     List<String> linkedEvents =
         Pattern.compile("\"step\":-1,\"event\":(\\d+)")

@@ -68,7 +68,7 @@ class ReplayPageTest {
     new RunExporter(
             new Timeline(run, lecture),
             new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT))
-        .write(RunSources.NONE, ExportKind.HTML, file, percent -> {});
+        .write(RunSources.NONE, ExportKind.HTML, file, _ -> {});
     return Files.readString(file);
   }
 
@@ -89,7 +89,7 @@ class ReplayPageTest {
     Trace evil = new Trace(run.header(), List.of(), events, List.of());
     Path file = directory.resolve("evil.html");
     new RunExporter(new Timeline(evil), SnapshotOptions.DEFAULT)
-        .write(RunSources.NONE, ExportKind.HTML, file, percent -> {});
+        .write(RunSources.NONE, ExportKind.HTML, file, _ -> {});
     assertThat(Files.readString(file)).doesNotContain("</script><b>");
     assertThat(Pattern.compile("</script>").matcher(Files.readString(file)).results()).hasSize(2);
   }
@@ -258,7 +258,7 @@ class ReplayPageTest {
         new PageParts(
             DrawingOptions.of(1200, 470, Theme.DARK), DrawingOptions.of(358, 400, Theme.DARK));
 
-    List<PageWhatIfs.Fate> fates = PageWhatIfs.render(lecture, parts).get(0).fates();
+    List<PageWhatIfs.Fate> fates = PageWhatIfs.render(lecture, parts).getFirst().fates();
 
     List<String> shapes = List.copyOf(parts.shapeIds.keySet());
     assertThat(fates)
@@ -278,7 +278,7 @@ class ReplayPageTest {
   @Test
   void aQuestionWithoutAnAnswerShowsTheViolationAsItsAnswer() throws IOException {
     lecture = Notes.of(directory.resolve("run.jsonl"));
-    int broken = timeline.eventOf(run.findings().get(0));
+    int broken = timeline.eventOf(run.findings().getFirst());
     Note question = new Note("", "Who errs?", List.of(), 0, "");
     lecture.put(broken, question);
     String answer = Slide.at(timeline, broken, null, false).sentence();
@@ -287,7 +287,8 @@ class ReplayPageTest {
     assertThat(answer).startsWith(Slide.at(timeline, broken, question, false).sentence());
     SnapshotOptions end = new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT);
     assertThat(new RunExporter(new Timeline(run, lecture), end).svg()).contains(answer);
-    assertThat(page()).doesNotContain(FindingCaptions.question(run.findings().get(0), timeline));
+    assertThat(page())
+        .doesNotContain(FindingCaptions.question(run.findings().getFirst(), timeline));
   }
 
   private static String caption(String dom) {
@@ -425,7 +426,7 @@ class ReplayPageTest {
             many, RunSources.NONE, kept, EventRange.ALL.excerpt(many, 1, options.at()), options);
 
     assertThat(kept.numbers()).map(kept.steps()::instance).containsExactly(-1, 14, 15, 16);
-    assertThat(page.page(LectureLinks.NONE, percent -> {}))
+    assertThat(page.page(LectureLinks.NONE, _ -> {}))
         .contains("instances 0 to 13", "instances 17 to 29");
   }
 }

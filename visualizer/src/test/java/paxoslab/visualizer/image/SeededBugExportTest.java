@@ -45,7 +45,7 @@ class SeededBugExportTest {
       FaultTrial.student(SolutionFinder.sources("reference", root).files());
   private final FaultFile bug =
       FaultFile.read(FaultsCommand.catalogue(root).resolve(NAME + ".fault"));
-  private final String bugLine = bug.edits().get(0).replace().strip();
+  private final String bugLine = bug.edits().getFirst().replace().strip();
   @TempDir Path directory;
 
   /** A run whose violation records an unchanged line of the reference. */
@@ -58,7 +58,7 @@ class SeededBugExportTest {
             .orElseThrow();
     Trace sample = Samples.brokenPromise();
     Header old = sample.header();
-    Finding found = sample.findings().get(0);
+    Finding found = sample.findings().getFirst();
     Finding located =
         found
             .shownBy(found.evidence(), Location.parse(FILE + ":" + (lines.indexOf(reply) + 1)))
@@ -88,7 +88,7 @@ class SeededBugExportTest {
   void stepsQuoteTheRemovedAndTheAddedLineWithContext() throws IOException {
     assertThat(quotedInSteps(runOf(bug.apply(reference))))
         .startsWith(FILE)
-        .containsSequence(bug.edits().get(0).find().strip(), bugLine)
+        .containsSequence(bug.edits().getFirst().find().strip(), bugLine)
         .anyMatch(line -> line.contains("new AcceptReply(false"));
   }
 
@@ -97,7 +97,7 @@ class SeededBugExportTest {
     Timeline run = runOf(bug.apply(reference));
     RunSources code = RunSources.find(run.trace().header());
     String replay =
-        HtmlExporter.of(run, code, SnapshotOptions.DEFAULT).page(LectureLinks.NONE, percent -> {});
+        HtmlExporter.of(run, code, SnapshotOptions.DEFAULT).page(LectureLinks.NONE, _ -> {});
     String story = ViolationPage.render(run, code);
     String ring = ViolationText.of(run, code, Hints.FULL).orElseThrow().toString();
     List<String> secrets =
@@ -119,7 +119,7 @@ class SeededBugExportTest {
     earlier.put(FILE, earlier.get(FILE).replace("promised", "highest"));
 
     assertThat(quotedInSteps(runOf(earlier)))
-        .isSubsetOf(bug.edits().get(0).find().strip(), bugLine);
+        .isSubsetOf(bug.edits().getFirst().find().strip(), bugLine);
   }
 
   @ParameterizedTest
@@ -128,7 +128,8 @@ class SeededBugExportTest {
     Timeline run = runOf(solution);
     RunSources code = RunSources.find(run.trace().header());
 
-    assertThat(Blame.of(run.trace().findings().get(0), run, code).orElseThrow().text()).isEmpty();
+    assertThat(Blame.of(run.trace().findings().getFirst(), run, code).orElseThrow().text())
+        .isEmpty();
   }
 
   @Test

@@ -138,11 +138,11 @@ class ViolationPageTest {
         .doesNotContain("AcceptReply");
     Path replay = directory.resolve("replay.html");
     new RunExporter(new Timeline(atLineEight()), SnapshotOptions.DEFAULT)
-        .write(code, ExportKind.HTML, replay, p -> {});
+        .write(code, ExportKind.HTML, replay, _ -> {});
     assertThat(replay).content().doesNotContain("return new AcceptReply");
     RunSources own = new RunSources(Map.of("PaxosPeer.java", PEER), false, false);
     new RunExporter(new Timeline(atLineEight()), SnapshotOptions.DEFAULT)
-        .write(own, ExportKind.HTML, replay, p -> {});
+        .write(own, ExportKind.HTML, replay, _ -> {});
     assertThat(replay).content().contains("return new AcceptReply");
   }
 
@@ -151,7 +151,7 @@ class ViolationPageTest {
     RunSources own = new RunSources(Map.of("PaxosPeer.java", PEER), false, false);
     Path replay = directory.resolve("replay.html");
     new RunExporter(new Timeline(atLineEight()), SnapshotOptions.DEFAULT)
-        .write(own, ExportKind.HTML, replay, p -> {});
+        .write(own, ExportKind.HTML, replay, _ -> {});
     assertThat(TraceFile.open(replay).trace()).isEqualTo(atLineEight());
     Path story = directory.resolve("story.html");
     Files.writeString(story, ViolationPage.render(new Timeline(atLineEight()), own));

@@ -54,7 +54,7 @@ class OverviewClicksTest {
       OverviewTarget target =
           targets.stream()
               .filter(candidate -> candidate.box().overlaps(spot))
-              .reduce((lower, upper) -> upper)
+              .reduce((_, upper) -> upper)
               .orElseThrow();
       StepCursor cursor = new StepCursor(Steps.all(run, RunSources.NONE), new Playhead(run));
       OverviewStep.open(target, cursor, run);

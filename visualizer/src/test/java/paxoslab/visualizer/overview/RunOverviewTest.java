@@ -134,7 +134,7 @@ class RunOverviewTest {
             && run.trace().findings().isEmpty()) {
           assertThat(learned)
               .anyMatch(item -> run.lane(item.start()) == result.peer() && item.start() <= index);
-          assertThat(row.cells().get(0))
+          assertThat(row.cells().getFirst())
               .isEqualTo(ValueLabel.format(result.value(), Wording.LABEL_VALUE, run));
         }
       }
@@ -242,7 +242,8 @@ class RunOverviewTest {
     assertThat(RunOverview.of(run).faults)
         .flatExtracting(OverviewRow::items)
         .extracting(item ->
-            "%s %s %d-%d".formatted(item.kind(), item.labels().get(0), item.start(), item.end()))
+            "%s %s %d-%d"
+                .formatted(item.kind(), item.labels().getFirst(), item.start(), item.end()))
         .containsExactly("CRASHED p1 3-5", "PAUSED p1 1-2", "PAUSED p1, p2 2-3", "PAUSED p2 3-4");
   }
 

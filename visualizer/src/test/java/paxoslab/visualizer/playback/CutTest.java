@@ -53,7 +53,7 @@ class CutTest {
     b.partition("0 1 | 2 3");
     Timeline run = new Timeline(b.build());
 
-    assertThat(run.cuts().get(0).cutOff(run)).containsExactly(2, 3);
+    assertThat(run.cuts().getFirst().cutOff(run)).containsExactly(2, 3);
   }
 
   @Test
@@ -69,7 +69,7 @@ class CutTest {
     b.partition(groups);
     b.deliver(sent);
     Timeline run = new Timeline(b.build());
-    return run.cuts().get(0).words(run, lane -> true);
+    return run.cuts().getFirst().words(run, _ -> true);
   }
 
   @Test
@@ -85,10 +85,10 @@ class CutTest {
     TraceBuilder b = new TraceBuilder("T", "test", 3);
     b.partition("2 > 0");
     Timeline run = new Timeline(b.build());
-    Cut cut = run.cuts().get(0);
+    Cut cut = run.cuts().getFirst();
 
-    assertThat(cut.named(run, lane -> true)).containsExactly(2, 0);
-    assertThat(cut.words(run, lane -> true)).containsSubsequence("p2", "reach", "p0");
+    assertThat(cut.named(run, _ -> true)).containsExactly(2, 0);
+    assertThat(cut.words(run, _ -> true)).containsSubsequence("p2", "reach", "p0");
   }
 
   @Test
@@ -96,11 +96,11 @@ class CutTest {
     TraceBuilder b = new TraceBuilder("T", "test", 3);
     b.partition("0 | 1");
     Timeline run = new Timeline(b.build());
-    Cut cut = run.cuts().get(0);
+    Cut cut = run.cuts().getFirst();
 
     assertThat(cut.sides(run)).doesNotHaveDuplicates();
     assertThat(cut.cutOff(run)).isEmpty();
-    assertThat(cut.words(run, lane -> true).split("\\|"))
+    assertThat(cut.words(run, _ -> true).split("\\|"))
         .satisfiesExactly(
             side -> assertThat(side).contains("p0"),
             side -> assertThat(side).contains("p1"),
@@ -113,7 +113,7 @@ class CutTest {
     TraceBuilder b = TraceBuilder.store("T", "test", 3, 2);
     b.partition(groups);
     Timeline run = new Timeline(b.build());
-    Cut cut = run.cuts().get(0);
+    Cut cut = run.cuts().getFirst();
 
     assertThat(cut.cutOff(run)).containsExactly(0, 3, 4);
     assertThat(cut.words(run, lane -> lane < 3)).as("only drawn lanes").startsWith("s0 is");
@@ -134,6 +134,6 @@ class CutTest {
     b.partition("0 1 | 2 3 4");
     b.deliver(b.send(from, to, new GetArgs("k", "c0", 1), -1));
     Timeline run = new Timeline(b.build());
-    return run.cuts().get(0).words(run, lane -> true);
+    return run.cuts().getFirst().words(run, _ -> true);
   }
 }

@@ -17,7 +17,7 @@ class OriginsTest {
 
   @Test
   void causesOfAPromiseIncludeItsRequestAndTheCall() {
-    int promise = run.trace().findings().get(0).evidence().get(0);
+    int promise = run.trace().findings().getFirst().evidence().getFirst();
     BitSet led = Origins.withCauses(run, List.of(promise));
     assertThat(led.get(promise)).isTrue();
     assertThat(led.length()).as("nothing later").isEqualTo(promise + 1);

@@ -125,7 +125,7 @@ class ReleaseCommandTest {
     RunSources asStudents = new RunSources(RunSources.find(trace.header()).files(), false, false);
     RunExporter exporter =
         new RunExporter(new Timeline(trace, Notes.of(file)), SnapshotOptions.DEFAULT);
-    exporter.write(asStudents, ExportKind.HTML, site.resolve("with-code.html"), percent -> {});
+    exporter.write(asStudents, ExportKind.HTML, site.resolve("with-code.html"), _ -> {});
 
     assertThat(StaffMaterial.findLeaks(site, ROOT))
         .anyMatch(problem -> problem.toString().contains("with-code.html"));
@@ -155,18 +155,18 @@ class ReleaseCommandTest {
     assertThat(zips).hasSize(1);
     assertThat(site.resolve("index.html"))
         .content()
-        .contains("href=\"" + zips.get(0).getFileName());
-    try (ZipFile zip = new ZipFile(zips.get(0).toFile())) {
+        .contains("href=\"" + zips.getFirst().getFileName());
+    try (ZipFile zip = new ZipFile(zips.getFirst().toFile())) {
       assertThat(zip.stream().map(ZipEntry::getName))
           .anyMatch(name -> name.endsWith("/lab"))
           .noneMatch(name -> name.matches(".*/(reference|faults|hidden|commonmark|autolink).*"));
-      String top = zips.get(0).getFileName().toString().replace(".zip", "");
+      String top = zips.getFirst().getFileName().toString().replace(".zip", "");
       assertThat(zip.getInputStream(zip.getEntry(top + "/lib/THIRD-PARTY.txt")))
           .asString(StandardCharsets.UTF_8)
           .contains("SIL Open Font License", "github.com/junit-team");
     }
     // The check rejects archives.
-    Files.delete(zips.get(0));
+    Files.delete(zips.getFirst());
     assertThat(StaffMaterial.findLeaks(site, ROOT)).isEmpty();
   }
 

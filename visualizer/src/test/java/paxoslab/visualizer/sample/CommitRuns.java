@@ -47,7 +47,7 @@ public final class CommitRuns {
   /** The same, but what proves it is the only vote that arrived. */
   public static Trace commitsAfterOneVote() {
     Trace run = commitsWithoutAVote();
-    Finding finding = run.findings().get(0);
+    Finding finding = run.findings().getFirst();
     List<Integer> proof =
         run.events().stream()
             .filter(e -> e instanceof TraceEvent.DeliverReply || e.id() == finding.at())

@@ -130,19 +130,19 @@ public final class LongRun {
   private void propose(int instance, int n, int peer, int[] promised) {
     Value value = new Value.Text("value " + instance + " of p" + peer);
     Handler acceptor =
-        (to, arrival) -> {
+        (to, _) -> {
           boolean ok = n > promised[to];
           promised[to] = Math.max(n, promised[to]);
           return new PrepareReply(ok, promised[to], -1, null);
         };
-    Handler voter = (to, arrival) -> new AcceptReply(n >= promised[to], promised[to]);
+    Handler voter = (to, _) -> new AcceptReply(n >= promised[to], promised[to]);
     Handler learner =
         (to, arrival) -> {
           tell(new TraceEvent.StatusIs(id, now, to, instance, Fate.CHOSEN, value, arrival, null));
           return new ChooseReply(true);
         };
     IntConsumer choose =
-        cause -> round(new ChooseArgs(instance, value), peer, cause, learner, last -> {});
+        cause -> round(new ChooseArgs(instance, value), peer, cause, learner, _ -> {});
     IntConsumer accept =
         cause -> round(new AcceptArgs(instance, n, value), peer, cause, voter, choose);
     int call = tell(new TraceEvent.Start(id, now, peer, instance, value));

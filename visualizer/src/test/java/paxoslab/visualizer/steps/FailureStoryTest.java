@@ -89,7 +89,7 @@ class FailureStoryTest {
         run.reply(run.after(1_000).deliver(request), new PrepareReply(true, 9, -1, null)));
     int second = disagree(first);
     Timeline timeline = new Timeline(run.build());
-    ProofContents proof = ProofContents.of(timeline.trace().findings().get(0), timeline);
+    ProofContents proof = ProofContents.of(timeline.trace().findings().getFirst(), timeline);
     assertThat(proof.omittedMessages(first)).isZero();
     assertThat(proof.omittedMessages(second)).isEqualTo(2);
   }

@@ -115,7 +115,7 @@ class StepsTest {
     assertThat(story.get(story.size() - 3).text().boxes())
         .isEqualTo(ProofPoint.listFor(violation, run));
     assertThat(story.get(story.size() - 2).text().violation()).isEqualTo(violation);
-    assertThat(story.get(story.size() - 1).code().rows())
+    assertThat(story.getLast().code().rows())
         .anyMatch(row -> row.marked() && row.number() == line.line());
     assertThat(list(Steps.of(run, LectureStops.NONE, new RunSources(files, false, true))))
         .allMatch(step -> step.code() == null);
@@ -215,7 +215,7 @@ class StepsTest {
   void theFirstStepOfARepeatedWriteDoesNotTellItsEnding() throws IOException {
     Timeline run = recorded("visualizer/src/test/resources/logs/M01-1.jsonl.gz");
     List<Step> story = list(Steps.of(run, LectureStops.NONE, RunSources.NONE));
-    ProofPoint call = story.get(story.size() - 1).text().boxes().get(0);
+    ProofPoint call = story.getLast().text().boxes().getFirst();
 
     assertThat(
             story.stream().flatMap(step -> step.text().boxes().stream()).findFirst().orElseThrow())

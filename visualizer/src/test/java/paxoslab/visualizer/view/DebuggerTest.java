@@ -285,7 +285,7 @@ class DebuggerTest {
         directory,
         window -> {
           for (Hints hints : Hints.values()) {
-            window.hints = run -> hints;
+            window.hints = _ -> hints;
             Toolkit.show(window, Samples.brokenPromise());
             window.player.goTo(Integer.MAX_VALUE);
             Toolkit.layout(window);
@@ -310,7 +310,7 @@ class DebuggerTest {
     CompletableFuture<Void> asked = new CompletableFuture<>();
     CompletableFuture<Void> release = new CompletableFuture<>();
     DebuggerPane.Opener slow =
-        run -> {
+        _ -> {
           asked.complete(null);
           release.join();
           throw new DebugException(DebugNotice.Kind.NO_CODE, "No code here.");

@@ -164,7 +164,7 @@ class DeskTest {
   private static FileChange news(LabPane pane) throws Exception {
     CompletableFuture<CompletableFuture<FileChange>> check = new CompletableFuture<>();
     Toolkit.onScreen(
-        () -> check.complete(pane.news.check().thenApply(done -> pane.news.latestChange)));
+        () -> check.complete(pane.news.check().thenApply(_ -> pane.news.latestChange)));
     return check.join().get(60, TimeUnit.SECONDS);
   }
 }

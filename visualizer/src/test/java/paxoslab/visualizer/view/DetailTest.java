@@ -49,7 +49,7 @@ class DetailTest {
           }
           assertThat(levels).containsExactly(expected.split(" ", -1));
 
-          levels.forEach(level -> Toolkit.press(pane.screen(), KeyCode.E, /* shift= */ true));
+          levels.forEach(_ -> Toolkit.press(pane.screen(), KeyCode.E, /* shift= */ true));
           assertThat(pane.player.detail()).isEqualTo(Detail.MAIN);
           assertThat(pane.player.cursor().number()).isEqualTo(2);
           assertThat(pane.screen()).isSameAs(pane.screens.slide);

@@ -109,7 +109,7 @@ class EventListTest {
       pressEnter(list[0]);
     });
     assertThat(gone.poll(60, TimeUnit.SECONDS))
-        .isEqualTo(LONG.eventOf(LONG.trace().findings().get(0)));
+        .isEqualTo(LONG.eventOf(LONG.trace().findings().getFirst()));
     Toolkit.onScreen(() -> assertThat(list[0].searchStatus.getText()).isEqualTo("1 event"));
     assertThat(gone).isEmpty();
   }
@@ -125,7 +125,7 @@ class EventListTest {
       list[0]
           .searchStatus
           .textProperty()
-          .addListener((property, oldValue, newValue) -> statusTexts.add(newValue));
+          .addListener((_, _, newValue) -> statusTexts.add(newValue));
     });
     assertThat(statusTexts.poll(60, TimeUnit.SECONDS)).contains("write n, seq or t");
   }

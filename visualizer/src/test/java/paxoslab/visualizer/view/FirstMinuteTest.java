@@ -147,9 +147,9 @@ class FirstMinuteTest {
                 Toolkit.GALLERY,
                 directory,
                 List.of(),
-                run -> {},
+                _ -> {},
                 pane.branches,
-                setup -> {},
+                _ -> {},
                 tasks::add));
     assertThat(tasks).hasSize(1);
   }

@@ -183,8 +183,8 @@ class LectureControllerTest {
           ClickableMessage message =
               new RingSlide(pane.run().timeline(), pane.lecture.stops, pane.index(), true)
                   .messages(canvas.frame(), CanvasPainter.measure())
-                  .get(0);
-          ClickableMessage.Field field = message.fields().get(0);
+                  .getFirst();
+          ClickableMessage.Field field = message.fields().getFirst();
 
           Toolkit.mouse(
               canvas, MouseEvent.MOUSE_PRESSED, message.box().x() + 5, message.box().y() + 5);

@@ -37,7 +37,7 @@ class OverviewNavigationTest {
   private static OverviewTarget clickLastPart(LabPane pane) {
     Toolkit.layout(pane);
     List<OverviewTarget> parts = pane.screens.overview().layout().targets();
-    OverviewTarget part = parts.get(parts.size() - 1);
+    OverviewTarget part = parts.getLast();
     Toolkit.mouse(canvas(pane), MouseEvent.MOUSE_CLICKED, part.box().x() + 2, part.box().y() + 2);
     return part;
   }

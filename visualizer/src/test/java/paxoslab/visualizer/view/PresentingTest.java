@@ -117,7 +117,7 @@ class PresentingTest {
   @CsvSource({"640,480,ShardController.java:158", "1280,720,Proposer.java:58"})
   void aCardKeepsALongFileNameOnOneLine(int width, int height, String line) throws Exception {
     Trace sample = TraceFile.open(Path.of("src/test/resources/stalled-proposal.jsonl.gz")).trace();
-    Finding found = sample.findings().get(0);
+    Finding found = sample.findings().getFirst();
     Finding located = found.shownBy(found.evidence(), Locations.of(line));
     Toolkit.inWindow(
         folder,

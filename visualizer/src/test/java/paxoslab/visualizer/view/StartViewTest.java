@@ -49,7 +49,7 @@ class StartViewTest {
   private List<String> titles() throws Exception {
     List<String> titles = new ArrayList<>();
     Toolkit.onScreen(() -> {
-      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
+      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), _ -> null);
       pane.toggleStart();
       Toolkit.layout(pane);
       pane.lookupAll(".labs .toggle-button")
@@ -72,7 +72,7 @@ class StartViewTest {
   @Test
   void clickingALabFocusesItsFirstRun() throws Exception {
     Toolkit.onScreen(() -> {
-      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
+      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), _ -> null);
       pane.toggleStart();
       Toolkit.layout(pane);
       List<Node> labs = List.copyOf(pane.lookupAll(".labs .toggle-button"));
@@ -95,7 +95,7 @@ class StartViewTest {
     Files.copy(root.resolve("labs/raft/gallery/forgotten-vote.jsonl"), counter.resolve("a.jsonl"));
     assertThat(titles()).containsSubsequence("Exactly once", "Paxos");
     Toolkit.onScreen(() -> {
-      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
+      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), _ -> null);
       pane.toggleStart();
       assertThat(cards(pane)).containsExactly("Open One proposer");
     });
@@ -108,7 +108,7 @@ class StartViewTest {
         gallery.resolve("README.md"), "![Other.](00.png)\n\n![The point.](01-one-proposer.png)\n");
     LabPane[] window = new LabPane[1];
     Toolkit.onScreen(() -> {
-      window[0] = Toolkit.window(root, gallery, run -> null);
+      window[0] = Toolkit.window(root, gallery, _ -> null);
       window[0].toggleStart();
       Toolkit.layout(window[0]);
     });
@@ -125,7 +125,7 @@ class StartViewTest {
       Files.copy(gallery.resolve("forgotten-vote.jsonl"), gallery.resolve(i + ".jsonl"));
     }
     Toolkit.onScreen(() -> {
-      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
+      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), _ -> null);
       pane.toggleStart();
       assertThat(cards(pane)).containsExactly("Open One proposer");
       Toolkit.select(pane, "Raft");
@@ -141,7 +141,7 @@ class StartViewTest {
     Files.copy(root.resolve("labs/raft/gallery/forgotten-vote.jsonl"), root.resolve("T20-1.jsonl"));
     Files.writeString(root.resolve("failed.txt"), "raft/T20\t1\tskeleton");
     Toolkit.onScreen(() -> {
-      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), run -> null);
+      LabPane pane = Toolkit.window(root, root.resolve("docs/gallery"), _ -> null);
       pane.toggleStart();
       assertThat(cards(pane)).singleElement().asString().startsWith("Open A voter");
       pane.open(root.resolve("docs/gallery/01-one-proposer.jsonl"));

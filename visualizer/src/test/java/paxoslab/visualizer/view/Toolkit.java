@@ -74,7 +74,7 @@ public final class Toolkit {
     try {
       // The class loads the visualizer's fonts when it is first used.
       return !Styles.SHEET.isEmpty();
-    } catch (UnsatisfiedLinkError missingLibrary) {
+    } catch (UnsatisfiedLinkError _) {
       return false;
     }
   }

@@ -51,10 +51,7 @@ class TraceOpenerTest {
           pane = window;
           Toolkit.show(pane, LongSample.of(100));
           before = pane.run();
-          pane.notice
-              .label
-              .textProperty()
-              .addListener((property, oldValue, newValue) -> notices.add(newValue));
+          pane.notice.label.textProperty().addListener((_, _, newValue) -> notices.add(newValue));
           opener = new TraceOpener(pane, background::add, foreground::add);
         });
   }
@@ -105,7 +102,7 @@ class TraceOpenerTest {
 
     assertThat(pane.run()).isSameAs(before);
     assertThat(opened()).isEmpty();
-    assertThat(notices.get(notices.size() - 1)).contains("Stopped reading").contains("open before");
+    assertThat(notices.getLast()).contains("Stopped reading").contains("open before");
     Toolkit.onScreen(() -> assertThat(opener.cancel()).isFalse());
   }
 
@@ -158,7 +155,7 @@ class TraceOpenerTest {
     run(background);
     run(foreground);
     assertThat(pane.run()).isSameAs(before);
-    assertThat(notices.get(notices.size() - 1)).contains("broken.jsonl").contains("line 1");
+    assertThat(notices.getLast()).contains("broken.jsonl").contains("line 1");
   }
 
   @Test
@@ -170,6 +167,6 @@ class TraceOpenerTest {
     run(background);
     run(foreground);
     assertThat(size(pane.run())).isEqualTo(4_999);
-    assertThat(notices.get(notices.size() - 1)).contains("shown is what comes before");
+    assertThat(notices.getLast()).contains("shown is what comes before");
   }
 }

@@ -246,7 +246,7 @@ class WhatIfControllerTest {
     try (CarrierPool pool = new CarrierPool()) {
       recorded =
           new LessonRunner(counter.solution("reference", root), pool)
-              .run(counter.lessons().get(0), 1)
+              .run(counter.lessons().getFirst(), 1)
               .trace();
     }
     LabPane pane = pane(trace -> WhatIf.of(trace, null, SandboxPolicy.of(root)));
@@ -267,7 +267,7 @@ class WhatIfControllerTest {
     // Advance until the selected message is the next to arrive.
     while (whatIf(pane).shown().optionsAt(pane.index()).waiting().stream()
         .noneMatch(message ->
-            message.fates().get(0).isUnchanged()
+            message.fates().getFirst().isUnchanged()
                 && whatIf(pane).heading().contains(message.text()))) {
       press(pane, KeyCode.RIGHT);
     }

@@ -81,7 +81,7 @@ public final class Decisions {
     Decisions decisions = new Decisions();
     decisions.all.put("points", grading.earned() + " of " + grading.points());
     Report report =
-        new Report(Palette.PLAIN, new RunAgain(ROOT, ROOT, fault), test -> Optional.empty());
+        new Report(Palette.PLAIN, new RunAgain(ROOT, ROOT, fault), _ -> Optional.empty());
     // Without their letters, a report's rows still show its bugs, their tests, points and lines.
     Stream<String> rows = report.text(grading).lines().filter(ROW.asMatchPredicate());
     decisions.all.put("report", rows.collect(Collectors.joining("\n")).replaceAll("[A-Za-z]", "x"));
@@ -150,7 +150,7 @@ public final class Decisions {
       all.put(name + " line", finding.line() + " at " + new EventLines(run).blamedEvent(finding));
     }
     // With a constant width, words of another length can't move anything.
-    Diagram diagram = new Diagram(run, (text, font) -> 2 * font.size());
+    Diagram diagram = new Diagram(run, (_, font) -> 2 * font.size());
     for (boolean proof : new boolean[] {true, false}) {
       List<Mark> marks =
           diagram

@@ -240,7 +240,7 @@ public record LiveSession(
     // wrong, simulate again up to that result, so that the run stops there.
     int wrongResultId =
         run.failure()
-            .filter(violation -> cluster.assignment() == Part.B)
+            .filter(_ -> cluster.assignment() == Part.B)
             .map(Finding::at)
             .orElse(TraceEvent.NONE);
     return run.events().stream()

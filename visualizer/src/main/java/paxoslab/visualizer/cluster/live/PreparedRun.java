@@ -54,7 +54,7 @@ public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText v
   public static Hints hints(Header header, Path root) {
     try {
       return CourseFile.ofProject(root).hints(findTest(header, root));
-    } catch (IOException | CourseException | UserError reported) {
+    } catch (IOException | CourseException | UserError _) {
       return Hints.FULL;
     }
   }
@@ -62,7 +62,7 @@ public record PreparedRun(Timeline timeline, long end, @Nullable ViolationText v
   private static List<LessonMethod> findTest(Header header, Path root) {
     try {
       return Assignment.of(header, root).lesson(header.scenario(), root).stream().toList();
-    } catch (SolutionException labIsMissing) {
+    } catch (SolutionException _) {
       return List.of();
     }
   }

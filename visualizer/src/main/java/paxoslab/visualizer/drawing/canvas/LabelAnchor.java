@@ -129,7 +129,7 @@ sealed interface LabelAnchor {
               .flatMap(line ->
                   Stream.of(
                       new AtPoint(
-                          line.points().get(0), area.px(END_RADIUS), LabelSide.LEFT, List.of()),
+                          line.points().getFirst(), area.px(END_RADIUS), LabelSide.LEFT, List.of()),
                       new AtPoint(line.end(), area.px(END_RADIUS), LabelSide.BESIDE, List.of())))
               .flatMap(end -> end.spots(size, area));
       return Stream.concat(Stream.concat(along(longEnough, ON_LINE, size, area), beside), atEnds);

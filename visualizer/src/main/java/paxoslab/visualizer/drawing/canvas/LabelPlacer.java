@@ -278,7 +278,7 @@ final class LabelPlacer {
   private Stream<Box> reserved(Label label) {
     Stream<Box> heads = input.passing().stream().map(line -> Box.around(line.end(), 2, 2));
     return Stream.concat(
-        input.reserved().stream(), heads.filter(any -> label.rank() <= Labels.PASSING));
+        input.reserved().stream(), heads.filter(_ -> label.rank() <= Labels.PASSING));
   }
 
   /** Two labels in a row need more than a space between them. */

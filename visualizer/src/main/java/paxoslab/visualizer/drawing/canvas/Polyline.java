@@ -9,8 +9,8 @@ public record Polyline(List<Point> points, Box bounds) {
   private static final double MIN_VISIBLE_LENGTH = 75;
 
   static Polyline of(List<Point> points) {
-    double left = points.isEmpty() ? 0 : points.get(0).x();
-    double top = points.isEmpty() ? 0 : points.get(0).y();
+    double left = points.isEmpty() ? 0 : points.getFirst().x();
+    double top = points.isEmpty() ? 0 : points.getFirst().y();
     double right = left;
     double bottom = top;
     for (Point point : points) {
@@ -74,7 +74,7 @@ public record Polyline(List<Point> points, Box bounds) {
 
   /** True for a message that a peer sends itself: it ends on the lane where it began. */
   boolean isLoop() {
-    Point start = points.get(0);
+    Point start = points.getFirst();
     return points.size() > 2
         && Math.min(Math.abs(start.x() - end().x()), Math.abs(start.y() - end().y())) < 1;
   }

@@ -286,7 +286,7 @@ public final class BallotAxis {
       if (vote.place() >= firstEvent && !Votes.of(run).repeatsMethodCall(vote)) {
         events.set(vote.place());
         votesByColumn
-            .computeIfAbsent(run.column(vote.place()), any -> new LinkedHashSet<>())
+            .computeIfAbsent(run.column(vote.place()), _ -> new LinkedHashSet<>())
             .add(vote);
       }
     }
@@ -305,7 +305,7 @@ public final class BallotAxis {
       edge = Math.max(edge, left + box.width() + frame(vote) + 2 * CARRIED_MARGIN);
     }
     if (!votes.isEmpty()
-        && !Acceptors.of(run).learners(firstEvent - 1, votes.get(0).instance()).isEmpty()) {
+        && !Acceptors.of(run).learners(firstEvent - 1, votes.getFirst().instance()).isEmpty()) {
       edge += DIAMOND_ROOM;
     }
     position += edge;
@@ -461,7 +461,7 @@ public final class BallotAxis {
         && vote.kind() == Vote.Kind.REPLIED
         && !vote.equals(
             firstAcceptanceByBallot.computeIfAbsent(
-                new Ballot(vote.instance(), vote.ballot()), any -> vote))
+                new Ballot(vote.instance(), vote.ballot()), _ -> vote))
         && Votes.of(run).inPhase(vote.instance(), vote.ballot(), Phase.ACCEPT).stream()
             .allMatch(other -> Objects.equals(other.value(), vote.value()));
   }

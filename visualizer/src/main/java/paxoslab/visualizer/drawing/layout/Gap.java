@@ -86,7 +86,7 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
     Map<Integer, BitSet> drawnByLane = new HashMap<>();
     drawn.stream()
         .forEach(
-            index -> drawnByLane.computeIfAbsent(run.lane(index), any -> new BitSet()).set(index));
+            index -> drawnByLane.computeIfAbsent(run.lane(index), _ -> new BitSet()).set(index));
     List<Integer> callsOfHiddenClients = new ArrayList<>();
     for (TimelineOperation operation : Operations.of(run).all()) {
       BitSet clientEvents = drawnByLane.get(operation.client());
@@ -103,7 +103,7 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
     for (int call : callsOfHiddenClients) {
       Gap gap = gaps.get(drawn.nextSetBit(call));
       if (gap != null) {
-        gap.counts.computeIfPresent(Unit.OPERATION, (unit, count) -> count + 1);
+        gap.counts.computeIfPresent(Unit.OPERATION, (_, count) -> count + 1);
       }
     }
     return List.copyOf(gaps.values());

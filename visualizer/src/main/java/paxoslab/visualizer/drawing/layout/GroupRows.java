@@ -70,7 +70,7 @@ public final class GroupRows implements LaneLayout {
             .distinct()
             .sorted()
             .toList();
-    history.groups().forEach(group -> ownedShards.add(new TreeSet<>()));
+    history.groups().forEach(_ -> ownedShards.add(new TreeSet<>()));
     IntStream.range(0, history.declaration().count())
         .forEach(ownedShards.get(history.initialOwner())::add);
     history.moves().forEach(move -> ownedShards.get(move.from()).addAll(move.shards()));
@@ -143,7 +143,7 @@ public final class GroupRows implements LaneLayout {
     IntStream owners =
         IntStream.range(0, ownedShards.size()).filter(group -> !objects.get(group).isEmpty());
     DoubleStream tops =
-        owners.mapToDouble(group -> y(objects.get(group).get(0), group) - bandHeight() / 2);
+        owners.mapToDouble(group -> y(objects.get(group).getFirst(), group) - bandHeight() / 2);
     return tops.min().orElse(area.bottom());
   }
 
@@ -170,7 +170,8 @@ public final class GroupRows implements LaneLayout {
   /** The visible lanes from the top. A group is represented by its first server. */
   public List<Integer> lanes() {
     IntStream shown = IntStream.range(0, ownedShards.size()).filter(this::isShown);
-    Stream<Integer> servers = shown.mapToObj(group -> history.groups().get(group).nodes().get(0));
+    Stream<Integer> servers =
+        shown.mapToObj(group -> history.groups().get(group).nodes().getFirst());
     return Stream.concat(clients.stream(), servers).toList();
   }
 

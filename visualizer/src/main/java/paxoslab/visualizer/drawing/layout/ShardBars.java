@@ -23,7 +23,7 @@ public record ShardBars(
   public void draw(int present, IntToDoubleFunction eventX, IntToDoubleFunction laneY) {
     double height = Math.min(sketch.px(20), 0.4 * laneHeight);
     for (int group = 0; group < shards.groups().size(); group++) {
-      double top = laneY.applyAsDouble(shards.groups().get(group).nodes().get(0)) - height;
+      double top = laneY.applyAsDouble(shards.groups().get(group).nodes().getFirst()) - height;
       for (ShardHistory.Holding holding : shards.holdings(group)) {
         double left = holding.start() == 0 ? area.x() : eventX.applyAsDouble(holding.start());
         double right =

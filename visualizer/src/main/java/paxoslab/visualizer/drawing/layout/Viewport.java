@@ -271,7 +271,7 @@ public record Viewport(
   public String name(int lane) {
     return timeline()
         .group(lane)
-        .filter(any -> hasGroupBoxes() || hasGroupLanes())
+        .filter(_ -> hasGroupBoxes() || hasGroupLanes())
         .map(Header.Group::name)
         .orElse(timeline().laneName(lane));
   }

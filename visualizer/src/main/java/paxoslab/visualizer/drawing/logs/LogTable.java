@@ -206,7 +206,7 @@ public final class LogTable {
 
   /** Draws a server's row, whose middle is at {@code y}. */
   public void drawRow(int lane, double y) {
-    drawRow(lane, y, position -> 1);
+    drawRow(lane, y, _ -> 1);
   }
 
   /** The same with room beside some cells: {@code parts} says by what their width is divided. */

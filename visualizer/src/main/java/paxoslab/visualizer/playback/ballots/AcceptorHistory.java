@@ -45,7 +45,7 @@ final class AcceptorHistory {
   void add(Vote vote) {
     votes.add(vote);
     if (vote.granted()) {
-      grants.computeIfAbsent(vote.ballot(), any -> new ArrayList<>(2)).add(vote);
+      grants.computeIfAbsent(vote.ballot(), _ -> new ArrayList<>(2)).add(vote);
     }
   }
 
@@ -56,7 +56,7 @@ final class AcceptorHistory {
   }
 
   void addPossible(Vote grant) {
-    possible.computeIfAbsent(grant.ballot(), any -> new ArrayList<>(2)).add(grant);
+    possible.computeIfAbsent(grant.ballot(), _ -> new ArrayList<>(2)).add(grant);
   }
 
   /** Adds the possible grant of a ballot and phase that an event implies, unless it is known. */
@@ -161,7 +161,7 @@ final class AcceptorHistory {
     int named = reply instanceof AcceptReply accept ? accept.n() : ((PrepareReply) reply).n();
     if (rejection.isPreemptedBy(named) && possible.containsKey(named)) {
       if (grantBefore(named, null, rejection.index()) == null) {
-        addImplied(possible.get(named).get(0), rejection);
+        addImplied(possible.get(named).getFirst(), rejection);
       }
       return;
     }
@@ -177,7 +177,7 @@ final class AcceptorHistory {
     }
     // A rejection needn't name the promise.
     for (List<Vote> candidates : possible.tailMap(rejection.ballot()).values()) {
-      Vote grant = candidates.get(0);
+      Vote grant = candidates.getFirst();
       if (rejection.isPreemptedBy(grant.ballot()) && grant.place() < rejection.index()) {
         addImplied(grant, rejection);
         return;
@@ -196,7 +196,7 @@ final class AcceptorHistory {
         return;
       }
     }
-    if (reply.va() != null && candidates.size() == 1 && candidates.get(0).arrival() < 0) {
+    if (reply.va() != null && candidates.size() == 1 && candidates.getFirst().arrival() < 0) {
       // The proposer has accepted its own proposal, but has never sent it.
       addImplied(unsent(promise, reply.na(), Phase.ACCEPT, reply.va()), promise);
     }

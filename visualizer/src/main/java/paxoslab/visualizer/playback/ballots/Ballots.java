@@ -110,7 +110,7 @@ final class Ballots {
   }
 
   private AcceptorHistory history(int instance, int lane) {
-    return histories.computeIfAbsent(new Acceptor(instance, lane), any -> new AcceptorHistory(run));
+    return histories.computeIfAbsent(new Acceptor(instance, lane), _ -> new AcceptorHistory(run));
   }
 
   private Vote vote(Handling handling, int index, boolean granted, Vote.Kind kind) {

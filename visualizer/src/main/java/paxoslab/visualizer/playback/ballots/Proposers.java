@@ -73,7 +73,7 @@ public final class Proposers {
   void observe(int index) {
     TraceEvent event = run.event(index);
     if (event instanceof TraceEvent.Start call) {
-      starts.computeIfAbsent(proposerAt(index), any -> new TreeMap<>()).put(index, call);
+      starts.computeIfAbsent(proposerAt(index), _ -> new TreeMap<>()).put(index, call);
     } else if (event instanceof TraceEvent.Send send && run.matter().paxosInstance(index) >= 0) {
       observeRequest(index, send);
     } else if (event instanceof TraceEvent.StatusIs result && result.isChosen()) {
@@ -83,7 +83,7 @@ public final class Proposers {
       run.arrows()
           .leaving(run.sent(index))
           .filter(reply -> reply.end() == index)
-          .forEach(receivedVotes.computeIfAbsent(ballotAt(index), any -> new ArrayList<>())::add);
+          .forEach(receivedVotes.computeIfAbsent(ballotAt(index), _ -> new ArrayList<>())::add);
       if (run.phase(index) == Phase.ACCEPT) {
         lastAccepted.put(proposerAt(index), ballotAt(index));
       }
@@ -98,7 +98,7 @@ public final class Proposers {
       return;
     }
     ballotsByInstance
-        .computeIfAbsent(ballot.proposer.instance, any -> new HashSet<>())
+        .computeIfAbsent(ballot.proposer.instance, _ -> new HashSet<>())
         .add(ballot.number);
     if (send.from() == send.to()) {
       selfCallers.add(send.from());
@@ -107,7 +107,7 @@ public final class Proposers {
       firstAccepts.putIfAbsent(ballot, index);
       votesByAction.put(index, promises(index, index));
     } else if (firstPrepares.putIfAbsent(ballot, index) == null) {
-      prepares.computeIfAbsent(ballot.proposer, any -> new TreeSet<>()).add(index);
+      prepares.computeIfAbsent(ballot.proposer, _ -> new TreeSet<>()).add(index);
       lastPrepareByLane.put(send.from(), index);
     }
   }

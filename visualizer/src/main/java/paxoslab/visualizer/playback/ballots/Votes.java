@@ -70,7 +70,7 @@ public final class Votes {
         int index = majority.event();
         choicesByEvent.put(index, majority);
         choices
-            .computeIfAbsent(majority.instance(), any -> new TreeMap<>())
+            .computeIfAbsent(majority.instance(), _ -> new TreeMap<>())
             .put(index, new AcceptArgs(majority.instance(), majority.ballot(), majority.value()));
       }
     }
@@ -80,17 +80,17 @@ public final class Votes {
     addAt(vote.index(), vote);
     addAt(vote.place(), vote);
     addAt(vote.arrival(), vote);
-    byInstance.computeIfAbsent(vote.instance(), any -> new ArrayList<>()).add(vote);
+    byInstance.computeIfAbsent(vote.instance(), _ -> new ArrayList<>()).add(vote);
     byPoll
         .computeIfAbsent(
-            new Poll(vote.instance(), vote.ballot(), vote.phase()), any -> new ArrayList<>())
+            new Poll(vote.instance(), vote.ballot(), vote.phase()), _ -> new ArrayList<>())
         .add(vote);
     if (vote.granted() && !vote.isCopy()) {
       List<Vote> state =
           new ArrayList<>(grantsInForce(vote.instance(), vote.acceptor(), vote.place()));
       supersede(state, vote);
       states
-          .computeIfAbsent(List.of(vote.instance(), vote.acceptor()), any -> new TreeMap<>())
+          .computeIfAbsent(List.of(vote.instance(), vote.acceptor()), _ -> new TreeMap<>())
           .put(vote.place(), state);
     }
   }

@@ -136,7 +136,7 @@ public final class Notes {
     uncertainIds.addAll(shipped == null ? anchors.keySet() : lineByEventId.keySet());
     uncertainIds.removeAll(matchByOldId.keySet());
     anchors.putAll(matchByOldId);
-    notes.replaceAll((id, note) -> note.renumbered(event -> OptionalInt.of(newId.apply(event))));
+    notes.replaceAll((_, note) -> note.renumbered(event -> OptionalInt.of(newId.apply(event))));
     renumber(notes, newId);
     renumber(anchors, newId);
     renumber(lineByEventId, newId);
@@ -288,7 +288,7 @@ public final class Notes {
   }
 
   private void putStored(int event, @Nullable Note note) throws IOException {
-    notes.compute(event, (any, before) -> note);
+    notes.compute(event, (_, _) -> note);
     if (notes.isEmpty()) {
       HeldFiles.delete(file);
       return;

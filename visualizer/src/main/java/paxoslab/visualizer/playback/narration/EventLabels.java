@@ -68,7 +68,7 @@ public final class EventLabels {
         .filter(step -> !step.label().isEmpty() && run.has(step.event()))
         .filter(step -> run.column(step.event()) == run.column(index))
         .map(Finding.Step::label)
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   /** Labels an acceptor's reply. The value that a promise reports is shown only if it is wrong. */

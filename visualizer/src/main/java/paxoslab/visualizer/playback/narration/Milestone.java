@@ -241,7 +241,7 @@ public record Milestone(
   /** The last decision of a run, such as {@code "a" is chosen}. */
   public static Optional<String> describeLastDecision(Timeline run) {
     return decisions(run, /* defaultInstance= */ 0).stream()
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .map(Milestone::sentence);
   }
 

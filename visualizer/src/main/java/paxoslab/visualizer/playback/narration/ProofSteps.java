@@ -94,7 +94,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
       if (eventIsMissing) {
         // Show the calls that are still waiting for it.
         if (step.stream().anyMatch(i -> timeline.event(i) instanceof TraceEvent.Call)) {
-          candidates.add(step.get(0));
+          candidates.add(step.getFirst());
         }
       } else if (hasKeyEvent(step) || substitutesForKeyEvent(step)) {
         candidates.add(step.getLast());
@@ -177,7 +177,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
 
   /** True if a step contains a key event, unless the step begins with the arrival of a reply. */
   private boolean hasKeyEvent(List<Integer> step) {
-    return !(timeline.event(step.get(0)) instanceof TraceEvent.DeliverReply)
+    return !(timeline.event(step.getFirst()) instanceof TraceEvent.DeliverReply)
         && step.stream().anyMatch(finding.marks()::contains);
   }
 
@@ -198,7 +198,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
         finding.evidence().stream().flatMap(id -> timeline.run().event(id).stream()).toList();
     proof.stream()
         .filter(event -> event.at() != null && event.at().equals(finding.where()))
-        .reduce((earlier, later) -> later)
+        .reduce((_, later) -> later)
         .ifPresent(blamed -> ids.add(blamed.id()));
     if (finding.violates(LabRules.ONCE) && finding.evidence().size() <= 2 * MAX_FULL_EVIDENCE) {
       // For an operation that was executed twice, the replies show each execution.

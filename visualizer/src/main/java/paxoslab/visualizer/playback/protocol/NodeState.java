@@ -54,7 +54,7 @@ public record NodeState(
       if (batch.isEmpty()) {
         return ValueLabel.of(value, run).replaceFirst("^\"(.+)\"$", "$1");
       }
-      String text = ValueLabel.brief(batch.get(0).asProposedIn(value));
+      String text = ValueLabel.brief(batch.getFirst().asProposedIn(value));
       return batch.size() == 1 ? text : text + " +" + (batch.size() - 1);
     }
 

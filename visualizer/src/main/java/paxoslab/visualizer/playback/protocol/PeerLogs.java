@@ -66,14 +66,14 @@ final class PeerLogs {
       if (!isOnlyStarted
           && instance < MAX_INSTANCES
           && instance >= length(index, run.lane(index))) {
-        lengths.computeIfAbsent(group, any -> new TreeMap<>()).put(index, instance + 1);
+        lengths.computeIfAbsent(group, _ -> new TreeMap<>()).put(index, instance + 1);
       }
       Decision decision = new Decision(index, instance, value);
       if (LearnedDecision.at(run, index).isPresent()
           && decisions.putIfAbsent(List.of(group, instance), decision) == null) {
         for (var requested : Operations.of(run).encodedIn(value)) {
           decisionsByOperation
-              .computeIfAbsent(requested.operation(), any -> new ArrayList<>())
+              .computeIfAbsent(requested.operation(), _ -> new ArrayList<>())
               .add(decision);
         }
       }
@@ -144,7 +144,7 @@ final class PeerLogs {
     if (operations.size() != 1 || run.trace().failure().isPresent()) {
       return cell;
     }
-    return decisionsByOperation.getOrDefault(operations.get(0).operation(), List.of()).stream()
+    return decisionsByOperation.getOrDefault(operations.getFirst().operation(), List.of()).stream()
         .filter(earlier -> earlier.index <= index && earlier.instance < instance)
         .min(Comparator.comparingInt(Decision::instance))
         .map(earlier ->

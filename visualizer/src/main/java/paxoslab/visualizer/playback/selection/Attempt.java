@@ -45,7 +45,7 @@ public record Attempt(Kind kind, List<Round> rounds) {
       Purpose purpose =
           new Purpose(
               round.first().from(), Acceptors.of(run).instance(round.start()), content(round, run));
-      List<Attempt> series = byPurpose.computeIfAbsent(purpose, any -> new ArrayList<>());
+      List<Attempt> series = byPurpose.computeIfAbsent(purpose, _ -> new ArrayList<>());
       if (!series.isEmpty() && series.getLast().isContinuedBy(round, run)) {
         series.getLast().rounds.add(round);
         continue;
@@ -93,7 +93,7 @@ public record Attempt(Kind kind, List<Round> rounds) {
   private boolean isContinuedBy(Round next, Timeline run) {
     OptionalInt ballot = ballot(next, run);
     return ballot.isPresent()
-        && ballot.equals(ballot(rounds.get(0), run))
+        && ballot.equals(ballot(rounds.getFirst(), run))
         && rounds.stream()
             .filter(round -> round.first().phase() == next.first().phase())
             .flatMap(round -> round.requests().stream())
@@ -102,7 +102,7 @@ public record Attempt(Kind kind, List<Round> rounds) {
 
   /** The index of its first event. */
   public int start() {
-    return rounds.get(0).start();
+    return rounds.getFirst().start();
   }
 
   public List<Arrow> requests() {

@@ -49,7 +49,7 @@ public final class CountedVotes {
         run.arrows()
             .leaving(reply)
             .findFirst()
-            .ifPresent(votes.computeIfAbsent(election, any -> new ArrayList<>())::add);
+            .ifPresent(votes.computeIfAbsent(election, _ -> new ArrayList<>())::add);
       }
       if (leaderChanges.get(index)) {
         Election election = new Election(lane, roles.at(index, lane).epoch());

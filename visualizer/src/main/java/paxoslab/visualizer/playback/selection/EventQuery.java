@@ -66,7 +66,7 @@ public record EventQuery(Timeline timeline, BitSet found) {
     IntPredicate wanted =
         Stream.of(text.strip().split("\\s+"))
             .map(query::parseTerm)
-            .reduce(i -> true, IntPredicate::and);
+            .reduce(_ -> true, IntPredicate::and);
     for (int i = 0; i < timeline.size() && !text.isBlank(); i++) {
       query.found.set(i, wanted.test(i));
     }

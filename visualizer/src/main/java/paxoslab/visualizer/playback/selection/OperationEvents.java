@@ -79,6 +79,6 @@ record OperationEvents(Timeline timeline, Relevance relevance) {
     }
     return Operations.of(timeline).onKey(operation.key()).stream()
         .filter(other -> other.client() == operation.client() && other.call() < operation.call())
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 }

@@ -65,7 +65,7 @@ public record Round(List<Arrow> requests, List<Arrow> messages) {
   }
 
   public Arrow first() {
-    return requests.get(0);
+    return requests.getFirst();
   }
 
   /** The index of its first event. */

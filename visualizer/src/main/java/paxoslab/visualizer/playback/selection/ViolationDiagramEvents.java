@@ -323,7 +323,7 @@ final class ViolationDiagramEvents {
     List<Cut> partitions = new ArrayList<>();
     for (Cut cut : run.cuts()) {
       // This list is empty if the network splits into more than two sides, which affects everybody.
-      List<Integer> cutOff = cut.named(run, any -> true);
+      List<Integer> cutOff = cut.named(run, _ -> true);
       if (cut.start() < last
           && cut.end() > first
           && (cutOff.isEmpty() || !Collections.disjoint(cutOff, lanes))) {

@@ -43,7 +43,7 @@ public record BugDiff(String description, List<Snippet> pages) {
         if (!isFileNamed) {
           page.add(new Row(Row.NO_NUMBER, 0, diff.file(), Kind.FILE_NAME, /* gap= */ false));
         }
-        Row first = hunk.get(0);
+        Row first = hunk.getFirst();
         page.add(
             new Row(
                 first.number(),

@@ -76,7 +76,7 @@ public record RunSources(
               ? SolutionFinder.sources(solutionName.servers(), root)
               : Assignment.of(header, root)
                   .sources(solutionName.servers(), solutionName.base() == null, root);
-    } catch (SolutionException e) {
+    } catch (SolutionException _) {
       // A run can be viewed without its sources.
       BugDiff described =
           bug.map(name -> SeededBugLines.find(name, Map.of(), header, root)).orElse(null);

@@ -45,7 +45,7 @@ final class SeededBugLines {
       Assignment assignment = Assignment.of(header, root);
       Path file = assignment.seededBugFolder(root).resolve(name + ".fault");
       return diff(FaultFile.read(file), runFiles, assignment, root);
-    } catch (FaultFileException | SolutionException e) {
+    } catch (FaultFileException | SolutionException _) {
       // A run can be viewed after its bug was removed, and in a tree without the reference.
       return null;
     }
@@ -60,7 +60,7 @@ final class SeededBugLines {
       FaultFile bug = DemoBug.read(FaultsCommand.catalogue(root)).fault();
       BugDiff diff = diff(bug, runFiles, Part.A, root);
       return diff.pages().isEmpty() ? null : diff;
-    } catch (IOException | FaultFileException | SolutionException e) {
+    } catch (IOException | FaultFileException | SolutionException _) {
       // A student's tree has no demo, but may have a folder of that name.
       return null;
     }

@@ -170,7 +170,7 @@ public record Snippet(List<Row> rows) {
     int ownIndent = indent(code.text(line).orElse(""));
     var rest =
         lines.stream().skip(line.line()).takeWhile(next -> indent(next) > ownIndent).toList();
-    return line.line() + (rest.isEmpty() || !rest.get(0).contains(".then") ? 0 : rest.size());
+    return line.line() + (rest.isEmpty() || !rest.getFirst().contains(".then") ? 0 : rest.size());
   }
 
   /**
@@ -179,8 +179,8 @@ public record Snippet(List<Row> rows) {
   static Optional<Statement> enclosingMethod(RunSources code, Place line) {
     return statements(code, line.file()).stream()
         .filter(statement -> statement.opensDeclaration() && statement.first() < line.line())
-        .reduce((earlier, later) -> later)
-        .filter(any -> code.text(line).orElse("").strip().matches(RETURN_OF_VARIABLE));
+        .reduce((_, later) -> later)
+        .filter(_ -> code.text(line).orElse("").strip().matches(RETURN_OF_VARIABLE));
   }
 
   private static Set<String> variablesIn(String text) {

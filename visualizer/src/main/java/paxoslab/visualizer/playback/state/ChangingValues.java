@@ -23,7 +23,7 @@ final class ChangingValues<K, V> {
   /** Sets a key's value from an event on. Call this in ascending event order. */
   void set(int index, K key, V value) {
     if (!at(index, key).equals(value)) {
-      changes.computeIfAbsent(key, any -> new TreeMap<>()).put(index, value);
+      changes.computeIfAbsent(key, _ -> new TreeMap<>()).put(index, value);
       indexes.set(index);
     }
   }

@@ -140,7 +140,7 @@ final class LeaderFields {
           .map(epoch -> Role.follower(candidacy.group(1), epoch));
     }
     if (!hasDeclarations) {
-      templates.computeIfAbsent(type, any -> guess(type, record));
+      templates.computeIfAbsent(type, _ -> guess(type, record));
     }
     LeaderTemplate template = templates.getOrDefault(type, Optional.empty()).orElse(null);
     if (template != null && template.leader(record, sender) instanceof Value.Text leaderName) {

@@ -198,7 +198,7 @@ public record ObjectHistory(String name, List<Version> values) {
   public String valueBefore(TimelineOperation operation) {
     Stream<Version> earlier =
         values.stream().takeWhile(version -> version.from() < operation.call());
-    return earlier.map(Version::value).reduce("", (first, later) -> later);
+    return earlier.map(Version::value).reduce("", (_, later) -> later);
   }
 
   /** The position of the last value, before an operation began, that equals its result; or -1. */

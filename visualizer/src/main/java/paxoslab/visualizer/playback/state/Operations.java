@@ -90,7 +90,7 @@ public final class Operations {
       if (decision != null) {
         for (RequestedOperation requested : encodedIn(decision.value())) {
           chosenIndexes.computeIfAbsent(
-              requested.operation(), any -> decision.firstReportIndex(timeline, index));
+              requested.operation(), _ -> decision.firstReportIndex(timeline, index));
           chosenOrder.putIfAbsent(requested.operation(), chosenOrder.size());
         }
       }
@@ -108,7 +108,7 @@ public final class Operations {
         new TimelineOperation(
             call.peer(),
             call.op(),
-            objects.get(0),
+            objects.getFirst(),
             objects,
             /* written= */ stringValue(call.value()),
             /* read= */ result == null ? "" : stringValue(result.value()),
@@ -121,7 +121,7 @@ public final class Operations {
           new RequestedOperation(
               RequestedOperation.id(Messages.body(send.msg())).orElseThrow(), operation);
       bySend.put(send.id(), requested);
-      byId.computeIfAbsent(requested.id(), any -> new LinkedHashSet<>()).add(requested);
+      byId.computeIfAbsent(requested.id(), _ -> new LinkedHashSet<>()).add(requested);
     }
   }
 
@@ -143,7 +143,7 @@ public final class Operations {
    * removed.
    */
   private static String operationLabel(Invoke call, List<Send> requests, List<String> objects) {
-    Object first = requests.isEmpty() ? null : requests.get(0).msg();
+    Object first = requests.isEmpty() ? null : requests.getFirst().msg();
     Optional<String> declaredLabel =
         first instanceof LabRequest request ? RecordLabels.label(request.body()) : Optional.empty();
     String label = declaredLabel.orElseGet(() -> StoreText.call(call));
@@ -198,7 +198,7 @@ public final class Operations {
     if (neverCompletes
         && names.size() == 1
         && messages(operation).stream().allMatch(Arrow::isLost)) {
-      return "%d requests, all to %s, all lost".formatted(receivers.size(), names.get(0));
+      return "%d requests, all to %s, all lost".formatted(receivers.size(), names.getFirst());
     }
     String destination =
         names.isEmpty() || names.size() > MAX_NAMED_RECEIVERS

@@ -68,7 +68,7 @@ record ProposalMatcher(
         candidates.stream()
             .filter(candidate -> candidate.operation().call() < proposal)
             .filter(candidate -> containsArguments(strings, candidate.operation()))
-            .reduce((earlier, later) -> later);
+            .reduce((_, later) -> later);
     return operationBeingHandled(proposal).filter(candidates::contains).or(() -> lastPlausible);
   }
 

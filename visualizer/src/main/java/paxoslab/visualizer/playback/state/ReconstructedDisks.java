@@ -103,7 +103,7 @@ public final class ReconstructedDisks {
       Disk lastUnsynced =
           unsyncedWrites.stream()
               .filter(write -> name.equals(write.name()))
-              .reduce((earlier, later) -> later)
+              .reduce((_, later) -> later)
               .orElse(null);
       entries.set(index, name, new Entry(name, durable, lastUnsynced, index));
     }
@@ -120,7 +120,7 @@ public final class ReconstructedDisks {
     lostWriteIds = losses.map(Disk::cause).collect(Collectors.toSet());
     for (int i = 0; i < events.size(); i++) {
       if (events.get(i) instanceof Disk disk) {
-        disksByPeer.computeIfAbsent(disk.peer(), peer -> new PeerDiskState()).apply(i, disk);
+        disksByPeer.computeIfAbsent(disk.peer(), _ -> new PeerDiskState()).apply(i, disk);
       } else if (events.get(i) instanceof Kill kill && disksByPeer.containsKey(kill.peer())) {
         unsyncedCountByCrash.put(i, disksByPeer.get(kill.peer()).unsyncedWrites.size());
         disksByPeer.get(kill.peer()).makeDurable(i, write -> !lostWriteIds.contains(write.id()));

@@ -38,12 +38,12 @@ public final class ReportedValues {
         List<String> requestStrings = Records.stringFields(request.body());
         List<String> replyStrings = Records.stringFields(body);
         Map<String, String> values = Map.of();
-        if (Handover.of(request, history.declaration(), any -> 0).isPresent()) {
+        if (Handover.of(request, history.declaration(), _ -> 0).isPresent()) {
           values = topic.valuesIn(body, history::shardOf);
         } else if (event instanceof TraceEvent.Reply
             && requestStrings.size() == 1
             && replyStrings.size() == 1) {
-          values = Map.of(requestStrings.get(0), replyStrings.get(0));
+          values = Map.of(requestStrings.getFirst(), replyStrings.getFirst());
         }
         int index = i;
         values.forEach(

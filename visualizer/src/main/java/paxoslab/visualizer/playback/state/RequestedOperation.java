@@ -46,8 +46,8 @@ public record RequestedOperation(Id id, TimelineOperation operation) {
             .filter(List.of("put", "append")::contains)
             .toList();
     return operation.withWrite(
-        kinds.size() == 1 ? kinds.get(0) : operation.op(),
-        writesOtherValue && texts.size() == 1 ? texts.get(0) : operation.written());
+        kinds.size() == 1 ? kinds.getFirst() : operation.op(),
+        writesOtherValue && texts.size() == 1 ? texts.getFirst() : operation.written());
   }
 
   /** The key by which servers deduplicate operations: the client's id and its operation number. */

@@ -123,7 +123,7 @@ public final class Roles {
   }
 
   private void recordEpoch(int step, int epoch) {
-    epochsByStep.computeIfAbsent(step, any -> new HashSet<>()).add(epoch);
+    epochsByStep.computeIfAbsent(step, _ -> new HashSet<>()).add(epoch);
   }
 
   private void computeRoles(Timeline timeline) {

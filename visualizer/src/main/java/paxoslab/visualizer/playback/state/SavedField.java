@@ -59,9 +59,9 @@ record SavedField(List<String> path) {
     if (best.size() != 1 || maxMatches == 0) {
       return Optional.empty();
     }
-    int comparisons = compared.size() - blanks.getOrDefault(best.get(0), 0);
+    int comparisons = compared.size() - blanks.getOrDefault(best.getFirst(), 0);
     return 2 * maxMatches > comparisons
-        ? Optional.of(new SavedField(best.get(0)))
+        ? Optional.of(new SavedField(best.getFirst()))
         : Optional.empty();
   }
 
@@ -87,7 +87,7 @@ record SavedField(List<String> path) {
   Optional<Value> writtenBy(TraceEvent event) {
     if (!(event instanceof TraceEvent.Disk write
         && write.op() == TraceEvent.DiskOp.WRITE
-        && path.get(0).equals(write.name()))) {
+        && path.getFirst().equals(write.name()))) {
       return Optional.empty();
     }
     Value value = write.value();

@@ -67,7 +67,7 @@ record SavedLogs(String name, Set<String> entryTypes, int padding) {
         writes.stream()
             .filter(write -> name.equals(write.name()))
             .map(write -> probe.entries(write.value()))
-            .allMatch(list -> !list.isEmpty() && !isSent.test(list.get(0)));
+            .allMatch(list -> !list.isEmpty() && !isSent.test(list.getFirst()));
     return Optional.of(new SavedLogs(name, entryTypes, padded ? 1 : 0));
   }
 
@@ -75,7 +75,7 @@ record SavedLogs(String name, Set<String> entryTypes, int padding) {
   List<Value> entries(@Nullable Value written) {
     return Records.findNested(written, Value.Sequence.class)
         .map(Value.Sequence::items)
-        .filter(items -> !items.isEmpty() && isEntry(items.get(0)))
+        .filter(items -> !items.isEmpty() && isEntry(items.getFirst()))
         .findFirst()
         .map(items -> items.subList(padding, items.size()))
         .orElse(List.of());

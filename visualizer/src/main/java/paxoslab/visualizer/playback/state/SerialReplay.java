@@ -109,7 +109,7 @@ record SerialReplay(Timeline timeline) {
         state = state.map(before -> before.after(toModelOperation(timeline, operation)));
       }
       return state.map(query);
-    } catch (SolutionException | IllegalArgumentException e) {
+    } catch (SolutionException | IllegalArgumentException _) {
       return Optional.empty(); // The run is of another version of the lab.
     }
   }

@@ -172,7 +172,7 @@ public final class ServerTable {
         headings.add(heading);
       }
       Column column = new Column(headings.indexOf(heading), field, parts.group(TERM_FIELD_GROUP));
-      columnsByType.computeIfAbsent(type, any -> new ArrayList<>()).add(column);
+      columnsByType.computeIfAbsent(type, _ -> new ArrayList<>()).add(column);
     }
   }
 

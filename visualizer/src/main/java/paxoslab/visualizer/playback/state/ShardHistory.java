@@ -234,7 +234,7 @@ public final class ShardHistory {
   public Optional<Move> lastMove(String object, int index) {
     return moves(shardOf(object)).stream()
         .filter(move -> move.arrives() <= index)
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   /** Duplicate handovers to a group that already had the shards. */
@@ -251,7 +251,7 @@ public final class ShardHistory {
   public Optional<Effect> lastEffect(String object, int index) {
     return effects().stream()
         .filter(effect -> effect.object().equals(object) && effect.index() <= index)
-        .reduce((earlier, later) -> later);
+        .reduce((_, later) -> later);
   }
 
   /** The value that the operations up to an event give an object in a correct store. */

@@ -266,14 +266,15 @@ final class ShardScanner {
     if (from < 0
         || from == to
         || strings.isEmpty()
-        || !violationObjects.all().contains(strings.get(0))) {
+        || !violationObjects.all().contains(strings.getFirst())) {
       return;
     }
     RequestedOperation.id(request.body())
         .flatMap(Operations.of(timeline)::withId)
         .filter(TimelineOperation::isPending)
         .filter(operation -> waits.stream().noneMatch(wait -> wait.operation().equals(operation)))
-        .ifPresent(operation -> waits.add(new Wait(operation, from, to, index, strings.get(0))));
+        .ifPresent(
+            operation -> waits.add(new Wait(operation, from, to, index, strings.getFirst())));
   }
 
   /** The shards that a request moves, and their next owner; empty for other requests. */

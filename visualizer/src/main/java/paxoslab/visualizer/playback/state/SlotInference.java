@@ -64,7 +64,7 @@ final class SlotInference {
   boolean declare(String type, String declaration) {
     SlotTemplate template = SlotTemplate.parse(declaration).orElse(null);
     if (template != null) {
-      templatesByType.computeIfAbsent(type, any -> new ArrayList<>()).add(template);
+      templatesByType.computeIfAbsent(type, _ -> new ArrayList<>()).add(template);
       if (template.hasBallotPerItem()) {
         // Remove the list's name, so that {accepted.slot} becomes {slot}.
         SlotTemplate.parse(declaration.replaceAll("\\{\\w+\\.", "{")).ifPresent(itemTemplates::add);
@@ -126,7 +126,7 @@ final class SlotInference {
   private void onDiskChange(int index, TraceEvent.Disk disk, SlotLog log) {
     int lane = timeline.lane(index);
     Set<Value> removed = ReconstructedDisks.of(timeline).removedRecords(index, disk);
-    log.remove(index, lane, (slot, entry) -> removed.contains(entry.value()));
+    log.remove(index, lane, (_, entry) -> removed.contains(entry.value()));
     if (disk.op() == TraceEvent.DiskOp.WRITE) {
       // Skip a proposal that the server sends later, because the diagram shows it at that send.
       Map<SentSlot, Integer> lastSends = timeline.cached(this, this::lastSendIndexes);
@@ -243,7 +243,7 @@ final class SlotInference {
 
   /** Counts an acceptance at the proposer, and marks the slot as chosen once it has a majority. */
   private void countVote(int index, TraceEvent.DeliverReply vote, Slot slot, SlotLog log) {
-    Set<Integer> voters = votes.computeIfAbsent(slot, any -> new HashSet<>());
+    Set<Integer> voters = votes.computeIfAbsent(slot, _ -> new HashSet<>());
     voters.add(vote.from());
     if (!voters.contains(vote.to()) && votesLocally(index, vote.to(), slot)) {
       voters.add(vote.to());

@@ -101,7 +101,7 @@ final class SlotLog extends LogHistory {
   private void recordChange(
       int index, int lane, Action action, String verb, int slot, String text) {
     SlotChange change =
-        changes.computeIfAbsent(index, any -> new SlotChange(lane, action, verb, new TreeMap<>()));
+        changes.computeIfAbsent(index, _ -> new SlotChange(lane, action, verb, new TreeMap<>()));
     if (change.verb().equals(verb)) {
       change.slots().put(slot, text);
     }

@@ -70,7 +70,7 @@ record SlotTemplate(
     int count = isConsecutive ? slotValues.size() : Math.min(slotValues.size(), slotNumbers.size());
     List<Slot> slots = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      int number = isConsecutive ? slotNumbers.get(0) + i : slotNumbers.get(i);
+      int number = isConsecutive ? slotNumbers.getFirst() + i : slotNumbers.get(i);
       // A single ballot applies to all values.
       int ballot =
           slotBallots.isEmpty() ? -1 : slotBallots.get(Math.min(i, slotBallots.size() - 1));

@@ -41,14 +41,14 @@ public final class ValueLabel {
           ? Wording.quoted(ServerStores.of(timeline).abbreviate(text.text()), limit)
           : Wording.value(value, limit);
     }
-    TimelineOperation first = operations.get(0).asProposedIn(value);
+    TimelineOperation first = operations.getFirst().asProposedIn(value);
     String client = timeline.laneName(first.client());
     int others = operations.size() - 1;
     if (!first.label().isEmpty() || limit < LONG_FORM_OVERHEAD) {
       return client + " " + brief(first) + (others == 0 ? "" : " +" + others);
     }
     String text = first.text(Math.max(MIN_ARGUMENT_LENGTH, limit - LONG_FORM_OVERHEAD));
-    boolean isAsRequested = first.equals(operations.get(0).operation());
+    boolean isAsRequested = first.equals(operations.getFirst().operation());
     List<String> clients =
         operations.stream()
             .skip(1)

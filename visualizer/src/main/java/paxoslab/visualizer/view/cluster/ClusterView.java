@@ -123,10 +123,9 @@ public final class ClusterView extends BorderPane {
     ring.setFocusTraversable(true);
     pointer.listenTo(ring);
     ring.setPainter(this::draw);
-    layoutBoundsProperty()
-        .addListener((property, oldValue, newValue) -> Platform.runLater(this::update));
+    layoutBoundsProperty().addListener((_, _, _) -> Platform.runLater(this::update));
     // Pause when another screen replaces this one.
-    parentProperty().addListener((property, oldValue, newValue) -> player.pause());
+    parentProperty().addListener((_, _, _) -> player.pause());
     update();
   }
 

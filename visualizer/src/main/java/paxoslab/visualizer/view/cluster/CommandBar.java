@@ -98,7 +98,7 @@ final class CommandBar extends StackPane {
     getChildren().addAll(commandRow, requestForm, stubRow);
     getStyleClass().add("above");
     widthProperty()
-        .addListener((property, oldValue, newValue) ->
+        .addListener((_, _, _) ->
             Styles.setStyleClass(this, "narrow", getWidth() < MIN_WIDTH_FOR_KEY_LABELS));
     closeForm();
   }
@@ -120,7 +120,7 @@ final class CommandBar extends StackPane {
     Button button = Styles.textButton(text, purpose + " (" + key + ")", action, "framed", "keyed");
     button.setGraphic(Styles.label(key, "quiet", "key"));
     // After a click, Enter must not repeat the command. A user who tabbed here keeps the focus.
-    button.setOnMouseClicked(e -> focusCanvas.run());
+    button.setOnMouseClicked(_ -> focusCanvas.run());
     return button;
   }
 
@@ -141,7 +141,7 @@ final class CommandBar extends StackPane {
 
   private HBox createRequestForm() {
     requestField.setAccessibleText("The request");
-    requestField.setOnAction(e -> sendTypedRequest());
+    requestField.setOnAction(_ -> sendTypedRequest());
     KeyPresses.bind(requestField, KeyCode.ESCAPE, this::closeForm);
     Label usage =
         Styles.label(

@@ -52,7 +52,7 @@ final class RingPointer {
       press(mouse);
     });
     ring.setOnMouseDragged(this::drag);
-    ring.setOnMouseReleased(mouse -> release());
+    ring.setOnMouseReleased(_ -> release());
     ring.setOnScroll(this::scroll);
     ring.setOnMouseMoved(mouse -> {
       boolean isTarget =

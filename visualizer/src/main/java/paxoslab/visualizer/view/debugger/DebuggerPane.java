@@ -129,7 +129,7 @@ public final class DebuggerPane extends SplitPane {
 
   private void layOutControls() {
     fileMenu.setAccessibleText("Files of this solution");
-    fileMenu.setOnShowing(e -> fillFileMenu());
+    fileMenu.setOnShowing(_ -> fillFileMenu());
     nodeMenu.setAccessibleText("The node whose lines and variables are shown");
     Stream.of(fileMenu, nodeMenu).forEach(menu -> menu.setMinWidth(USE_PREF_SIZE));
     HBox header = new HBox(linesTab, tasksTab, outputTab, fileMenu, stepLabel, Styles.spacer());
@@ -144,7 +144,7 @@ public final class DebuggerPane extends SplitPane {
     setDividerPosition(0, 0.66);
     // Keep the proportions. By default, resizing takes equally many pixels from each side.
     widthProperty()
-        .addListener((property, oldValue, newValue) -> {
+        .addListener((_, _, _) -> {
           double dividerPosition = getDividerPositions()[0];
           Platform.runLater(() -> setDividerPosition(0, dividerPosition));
         });

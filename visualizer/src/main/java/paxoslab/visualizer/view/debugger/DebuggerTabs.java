@@ -22,7 +22,7 @@ final class DebuggerTabs {
     tab.setUserData(list);
     tab.setToggleGroup(group);
     tab.setMinWidth(Region.USE_PREF_SIZE);
-    tab.setOnAction(e -> {
+    tab.setOnAction(_ -> {
       tab.setSelected(true);
       ignoresSuggestions = true;
       onChanged.run();

@@ -38,7 +38,7 @@ final class Excerpts {
     for (Place place : places) {
       if (place.line() >= 1
           && place.line() <= sources.getOrDefault(place.file(), List.of()).size()) {
-        byFile.computeIfAbsent(place.file(), any -> new TreeSet<>()).add(place.line());
+        byFile.computeIfAbsent(place.file(), _ -> new TreeSet<>()).add(place.line());
       }
     }
     List<Excerpt> excerpts = new ArrayList<>();

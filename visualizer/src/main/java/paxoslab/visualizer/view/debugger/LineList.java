@@ -200,7 +200,7 @@ final class LineList extends RowList {
     String method =
         executionsByLine.entrySet().stream()
             .filter(entry -> excerpt.contains(entry.getKey()))
-            .map(entry -> " · " + entry.getValue().get(0).method())
+            .map(entry -> " · " + entry.getValue().getFirst().method())
             .findFirst()
             .orElse("");
     return Row.of(

@@ -23,8 +23,7 @@ final class OutputList extends RowList {
   OutputList(Consumer<Position> goTo) {
     super("output", "Output", RIGHT_ALIGNED, goTo);
     // Long lines wrap, so the rows' heights are known only once the list has its width.
-    widthProperty()
-        .addListener((property, oldValue, newValue) -> Platform.runLater(this::revealSelected));
+    widthProperty().addListener((_, _, _) -> Platform.runLater(this::revealSelected));
   }
 
   void show(Timeline run) {

@@ -55,7 +55,7 @@ record RelatedSteps(Timeline run, DebugSession session) {
   List<String> fieldsRead(Position position, @Nullable NodeStep step) {
     return session
         .failingStep()
-        .filter(any -> isFailing(position, step))
+        .filter(_ -> isFailing(position, step))
         .map(FailingStep::fields)
         .orElse(List.of());
   }

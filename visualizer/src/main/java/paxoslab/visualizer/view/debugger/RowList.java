@@ -56,8 +56,8 @@ class RowList extends ListView<Row> implements KeyPresses.KeyClaimer {
     setAccessibleText(accessibleName);
     getStyleClass().add("rows");
     getSelectionModel().setSelectionMode(SelectionMode.MULTIPLE);
-    setCellFactory(view -> new RowCell());
-    widthProperty().addListener((property, oldValue, newValue) -> refresh());
+    setCellFactory(_ -> new RowCell());
+    widthProperty().addListener((_, _, _) -> refresh());
     addEventFilter(KeyEvent.KEY_PRESSED, this::onKey);
   }
 
@@ -169,7 +169,7 @@ class RowList extends ListView<Row> implements KeyPresses.KeyClaimer {
       setPrefWidth(0);
       setOnMouseClicked(e -> onClick(e, Row::action));
       arrow.setOnMouseClicked(e -> onClick(e, Row::toggle));
-      setOnMouseEntered(e -> setTooltip(spans.isCutOff() ? fullTextTooltip() : null));
+      setOnMouseEntered(_ -> setTooltip(spans.isCutOff() ? fullTextTooltip() : null));
     }
 
     private Tooltip fullTextTooltip() {

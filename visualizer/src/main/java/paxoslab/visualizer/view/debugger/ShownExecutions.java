@@ -33,7 +33,7 @@ final class ShownExecutions {
     for (int i = 0; i < lines.size(); i++) {
       Place place = lines.get(i).place();
       String method = method(lines.get(i));
-      Map<Place, Integer> shown = positionsByMethod.computeIfAbsent(method, any -> new HashMap<>());
+      Map<Place, Integer> shown = positionsByMethod.computeIfAbsent(method, _ -> new HashMap<>());
       Integer previous = shown.get(place);
       Integer next = nextInCall.get(i);
       // A single repeated line only ends a loop, or a statement of several lines.
@@ -54,7 +54,7 @@ final class ShownExecutions {
         .flatMap(shown -> shown.entrySet().stream())
         .collect(
             Collectors.toMap(
-                Map.Entry::getKey, entry -> lines.get(entry.getValue()), (first, lambda) -> first));
+                Map.Entry::getKey, entry -> lines.get(entry.getValue()), (first, _) -> first));
   }
 
   /** Maps the position of an execution to that of the next one in the same call of its method. */
@@ -63,7 +63,7 @@ final class ShownExecutions {
     Map<Integer, NavigableMap<Integer, Integer>> stackByTask = new HashMap<>();
     for (int i = 0; i < lines.size(); i++) {
       ExecutedLine line = lines.get(i);
-      var stack = stackByTask.computeIfAbsent(line.task(), any -> new TreeMap<>());
+      var stack = stackByTask.computeIfAbsent(line.task(), _ -> new TreeMap<>());
       stack.tailMap(line.depth(), /* inclusive= */ false).clear();
       Integer previous = stack.put(line.depth(), i);
       if (previous != null && method(lines.get(previous)).equals(method(line))) {

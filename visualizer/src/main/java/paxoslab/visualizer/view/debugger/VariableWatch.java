@@ -144,10 +144,10 @@ record VariableWatch(
             .map(change -> change.textWithin(path))
             .collect(Collectors.joining(", "));
     return List.of(
-        allChanges, stepChanges.get(0).firstDifference().textWithin(path) + ", …", wholeValue);
+        allChanges, stepChanges.getFirst().firstDifference().textWithin(path) + ", …", wholeValue);
   }
 
   private boolean replacesAll(VariableChange change) {
-    return path.equals(change.path() + change.differences().get(0).label());
+    return path.equals(change.path() + change.differences().getFirst().label());
   }
 }

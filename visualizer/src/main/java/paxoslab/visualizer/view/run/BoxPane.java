@@ -84,11 +84,11 @@ public final class BoxPane extends VBox {
   }
 
   static VBox textPane(HBox box) {
-    return (VBox) box.getChildren().filtered(VBox.class::isInstance).get(0);
+    return (VBox) box.getChildren().filtered(VBox.class::isInstance).getFirst();
   }
 
   public static HBox withIcon(HBox box, Icon icon) {
-    ((Label) textPane(box).getChildren().get(0)).setGraphic(icon.node());
+    ((Label) textPane(box).getChildren().getFirst()).setGraphic(icon.node());
     return box;
   }
 

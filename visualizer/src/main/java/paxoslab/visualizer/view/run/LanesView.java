@@ -79,7 +79,7 @@ public final class LanesView extends CanvasView {
   /** The zoom before snapping, in which the small factors of a gesture add up. */
   private double gestureZoom = 1;
 
-  private DoubleConsumer zoomListener = newZoom -> {};
+  private DoubleConsumer zoomListener = _ -> {};
   private OpenRun run = OpenRun.NONE;
 
   /** Supplies the last event that the diagram shows as having happened. */
@@ -100,7 +100,7 @@ public final class LanesView extends CanvasView {
    * Turns the layout into the shapes to draw. The debugger uses this to add a variable's values.
    */
   private BiFunction<DiagramLayout, DrawingOptions, List<Mark>> overlay =
-      (layout, frame) -> layout.drawing().marks();
+      (layout, _) -> layout.drawing().marks();
 
   private Diagram diagram = run.diagram();
 
@@ -117,7 +117,7 @@ public final class LanesView extends CanvasView {
 
   private void installMouseHandlers() {
     setOnMouseMoved(mouse -> onMouseMoved(mouse.getX(), mouse.getY()));
-    setOnMouseExited(e -> {
+    setOnMouseExited(_ -> {
       setTooltipText(null);
       setHoveredArrow(null);
     });
@@ -130,7 +130,7 @@ public final class LanesView extends CanvasView {
       panBy(lastDragX - mouse.getX());
       lastDragX = mouse.getX();
     });
-    setOnMouseReleased(e -> setCursor(null));
+    setOnMouseReleased(_ -> setCursor(null));
     setOnScroll(this::scroll);
     setOnZoom(pinch -> zoomBy(pinch.getZoomFactor()));
   }

@@ -41,7 +41,7 @@ public final class OverviewControl {
   private final Memo<List<Object>, OverviewLayout> layouts = new Memo<>();
   private final Tooltip tooltip = new Tooltip();
 
-  private Consumer<OverviewTarget> onChosen = target -> {};
+  private Consumer<OverviewTarget> onChosen = _ -> {};
   private Timeline run = OpenRun.NONE.timeline();
   private @Nullable OverviewTarget hovered;
   private boolean holdsScrollBar;
@@ -150,7 +150,7 @@ public final class OverviewControl {
   private Optional<OverviewTarget> targetAt(Box spot) {
     return layout().targets().stream()
         .filter(target -> target.box().overlaps(spot))
-        .reduce((lower, upper) -> upper);
+        .reduce((_, upper) -> upper);
   }
 
   private void hover(@Nullable OverviewTarget target) {

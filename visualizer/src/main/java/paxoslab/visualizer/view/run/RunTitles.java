@@ -30,7 +30,7 @@ public final class RunTitles {
   public static Optional<Header> header(Path trace) {
     try {
       return Optional.of(TraceFile.header(trace));
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty();
     }
   }

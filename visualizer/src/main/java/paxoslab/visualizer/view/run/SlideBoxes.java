@@ -67,7 +67,7 @@ public record SlideBoxes(
     }
     Finding violation = slide.violation();
     Predicate<Integer> isPartOfBug =
-        violation == null ? index -> false : ProofPoint.wrongStepFilter(violation, run.timeline());
+        violation == null ? _ -> false : ProofPoint.wrongStepFilter(violation, run.timeline());
     ProofPoint cause =
         violation == null ? null : ProofPoint.cause(slide.boxes(), violation, run.timeline());
     Blame line = null;
@@ -141,7 +141,7 @@ public record SlideBoxes(
     BoxPane.textPane(box).getChildren().addAll(labels);
     Label tag = Styles.label(line.tag(), "tag");
     tag.setMinWidth(Region.USE_PREF_SIZE);
-    labels.get(0).setGraphic(tag);
+    labels.getFirst().setGraphic(tag);
     Styles.setStyleClass(box, "long", rows.size() > 1);
   }
 
@@ -149,7 +149,7 @@ public record SlideBoxes(
   private int equivalentChars(Blame line) {
     List<String> rows = sourceRows(line);
     int tagLength = line.tag().length();
-    int widestRow = Math.max(tagLength + rows.get(0).length(), rows.getLast().length());
+    int widestRow = Math.max(tagLength + rows.getFirst().length(), rows.getLast().length());
     return Math.min(MAX_EQUIVALENT_CHARS, CAPTION_ROWS * widestRow);
   }
 

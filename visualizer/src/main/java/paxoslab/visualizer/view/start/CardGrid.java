@@ -27,7 +27,7 @@ final class CardGrid extends GridPane {
     getStyleClass().add("cards");
     getChildren().setAll(cards);
     arrange(MIN_WIDTH_FOR_THREE_COLUMNS);
-    widthProperty().addListener((property, oldValue, newValue) -> arrange(getWidth()));
+    widthProperty().addListener((_, _, _) -> arrange(getWidth()));
   }
 
   /** A section of the start page, with a title, a description and content. */

@@ -64,7 +64,7 @@ record ClusterPage(Consumer<LiveSession.Setup> start, Executor background) {
   Optional<Button> button(String title, List<Path> lectures) {
     return CourseLectures.labs(ProjectRoot.ofProcess()).stream()
         .filter(lab -> lab.title().equals(title))
-        .filter(lab -> lectures.stream().anyMatch(ClusterPage::hasSeveralServers))
+        .filter(_ -> lectures.stream().anyMatch(ClusterPage::hasSeveralServers))
         .findFirst()
         .map(lab ->
             Styles.textButton(
@@ -92,7 +92,7 @@ record ClusterPage(Consumer<LiveSession.Setup> start, Executor background) {
           card.setDisable(true);
         });
       }
-    } catch (SolutionException e) {
+    } catch (SolutionException _) {
       Platform.runLater(() -> status.setText("This lab can't be loaded; start it to see why."));
     }
   }

@@ -52,8 +52,9 @@ public final class CourseLectures {
     Predicate<List<Path>> hasLastOpenedRun =
         runs ->
             !recent.isEmpty()
-                && runs.stream().map(CourseLectures::normalize).anyMatch(recent.get(0)::equals);
-    Predicate<List<Path>> isFailedLab = runs -> failedLab.equals(Optional.of(labOf(runs.get(0))));
+                && runs.stream().map(CourseLectures::normalize).anyMatch(recent.getFirst()::equals);
+    Predicate<List<Path>> isFailedLab =
+        runs -> failedLab.equals(Optional.of(labOf(runs.getFirst())));
     return firstTitle(labs, hasLastOpenedRun)
         .or(() -> firstTitle(labs, isFailedLab))
         .or(() -> Stream.of(COURSE_RUNS_TITLE, PAXOS_TITLE).filter(labs::containsKey).findFirst())
@@ -80,7 +81,7 @@ public final class CourseLectures {
           .results()
           .map(match -> match.group(1))
           .findFirst();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return Optional.empty(); // A folder of runs needs no page.
     }
   }
@@ -88,7 +89,7 @@ public final class CourseLectures {
   static List<LabContents> labs(Path root) {
     try {
       return TaughtLabs.listedOrAll(root);
-    } catch (IOException | CourseException e) {
+    } catch (IOException | CourseException _) {
       return LabContents.all(root); // The window reports the error in the course file.
     }
   }
@@ -124,7 +125,7 @@ public final class CourseLectures {
   private static List<Path> tracesIn(Path folder) {
     try (Stream<Path> files = Files.list(folder)) {
       return files.filter(file -> file.toString().endsWith(".jsonl")).sorted().toList();
-    } catch (IOException e) {
+    } catch (IOException _) {
       return List.of(); // Most courses have recorded none.
     }
   }

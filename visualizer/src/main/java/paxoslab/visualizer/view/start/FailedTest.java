@@ -17,7 +17,7 @@ record FailedTest(Header header, Path trace) {
       for (Path trace : FailedTests.in(output).traces().stream().limit(limit).toList()) {
         failures.add(new FailedTest(TraceFile.header(trace), trace));
       }
-    } catch (IOException e) {
+    } catch (IOException _) {
       // A damaged file must not keep the start page from opening. The next test run replaces it.
     }
     return failures;

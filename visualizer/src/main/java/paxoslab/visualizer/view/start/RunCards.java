@@ -128,7 +128,7 @@ record RunCards(Consumer<Path> open, Executor background) {
         CourseLectures.description(trace)
             .filter(text -> !text.equals(run.trace().header().title()))
             .orElseGet(
-                () -> slides.isEmpty() ? Evidence.of(run).verdict() : slides.get(0).sentence());
+                () -> slides.isEmpty() ? Evidence.of(run).verdict() : slides.getFirst().sentence());
     String bugPrefix = run.trace().failure().isPresent() ? "Buggy code. " : "";
     Platform.runLater(() -> {
       thumbnail.setPainter(frame -> drawThumbnail(run, diagram, frame));
@@ -141,7 +141,7 @@ record RunCards(Consumer<Path> open, Executor background) {
     try {
       TraceFile recorded = TraceFile.open(trace);
       show.accept(new Timeline(recorded.trace(), Notes.of(trace, recorded)));
-    } catch (IOException e) {
+    } catch (IOException _) {
       Platform.runLater(() -> label.setText("This run can't be read; open it to see why."));
     } catch (RuntimeException e) {
       // Report a bug in the visualizer as usual, but still draw the remaining cards.

@@ -276,10 +276,10 @@ public final class StartView extends BorderPane {
     entry.setMnemonicParsing(false);
     entry.setToggleGroup(menuEntries);
     entry.setMinHeight(USE_PREF_SIZE);
-    entry.setOnAction(e -> selectEntry(entry));
+    entry.setOnAction(_ -> selectEntry(entry));
     entry
         .selectedProperty()
-        .addListener((property, wasSelected, isSelected) -> {
+        .addListener((_, _, isSelected) -> {
           if (isSelected) {
             page.setContent(content.get());
             page.setVvalue(0);

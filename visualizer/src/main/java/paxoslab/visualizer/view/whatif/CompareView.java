@@ -100,7 +100,7 @@ final class CompareView extends BorderPane {
     // Both diagrams always have the same zoom.
     lowerDiagram.setZoomListener(upperDiagram::zoomTo);
     upperDiagram.setZoomListener(lowerDiagram::zoomTo);
-    diagrams.layoutBoundsProperty().addListener((property, oldValue, newValue) -> fitSummaryFont());
+    diagrams.layoutBoundsProperty().addListener((_, _, _) -> fitSummaryFont());
   }
 
   @Override

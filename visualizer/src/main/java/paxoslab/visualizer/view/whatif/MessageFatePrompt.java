@@ -132,7 +132,7 @@ final class MessageFatePrompt {
     actionsByKey.put(key, action);
     HBox box = BoxPane.choiceBox("key " + key, text, action, "open", "keyed");
     // Move the key behind the text, because in front it would look like an event's number.
-    box.getChildren().get(0).toFront();
+    box.getChildren().getFirst().toFront();
     return box;
   }
 

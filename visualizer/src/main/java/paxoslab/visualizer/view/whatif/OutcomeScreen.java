@@ -30,7 +30,7 @@ record OutcomeScreen(
     CompareView view = controller.view;
     Branch parent = branch.parent().orElseThrow();
     Map<WhatIfChange, WhatIfOutcome> outcomesByFate =
-        triedOutcomes.computeIfAbsent(parent, any -> new HashMap<>());
+        triedOutcomes.computeIfAbsent(parent, _ -> new HashMap<>());
     var code = controller.window.recorded().quotableSources();
     WhatIfOutcome outcome = WhatIfOutcome.of(branch, view.baseline().timeline(), code);
     if (!withoutChoice) {

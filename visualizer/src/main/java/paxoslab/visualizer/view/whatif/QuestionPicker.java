@@ -227,9 +227,9 @@ final class QuestionPicker {
     int nearest =
         findChoicePoint(start, BACKWARDS, message -> atLectureStop && isBetweenLogServers(message))
             .or(() -> findChoicePoint(start, BACKWARDS, message -> isInInstanceOf(index, message)))
-            .or(() -> findChoicePoint(start, BACKWARDS, message -> true))
+            .or(() -> findChoicePoint(start, BACKWARDS, _ -> true))
             .or(() -> choicePoints(start, BACKWARDS).findFirst())
-            .or(() -> nextSend(start, FORWARDS, message -> true))
+            .or(() -> nextSend(start, FORWARDS, _ -> true))
             .orElse(index);
 
     // At a violation or on a slide, the user hasn't navigated to any particular message. So prefer

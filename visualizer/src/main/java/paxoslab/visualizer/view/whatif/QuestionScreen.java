@@ -134,7 +134,7 @@ final class QuestionScreen {
     RunSummary withoutRule = texts.lower();
     boolean reportsIgnoredRule =
         withoutRule.hasViolation() || (askedMessage == null && hasJustViolatedRule());
-    return reportsIgnoredRule ? branch.trace().findings().get(0) : violation;
+    return reportsIgnoredRule ? branch.trace().findings().getFirst() : violation;
   }
 
   /** True if the last step caused the first violation in the cluster that ignores a rule. */
@@ -199,8 +199,7 @@ final class QuestionScreen {
     }
     if (violation != null && !texts.hasSummaries()) {
       Slide proof = Slide.of(run.timeline(), run.index(), Optional.of(violation));
-      return new SlideBoxes(
-              proof, run, SourceDetail.LOCATION, controller.window::goTo, answer -> {})
+      return new SlideBoxes(proof, run, SourceDetail.LOCATION, controller.window::goTo, _ -> {})
           .build();
     }
     if (isAtEnd && violation == null && session.isManual()) {

@@ -232,7 +232,7 @@ public final class WhatIfController {
     Optional<InFlightMessage> ofStep = picker.messageOfStep(window.eventsOfStep(), returnIndex);
     int choicePoint =
         ofStep
-            .map(message -> message.fates().get(0).lastSharedEvent())
+            .map(message -> message.fates().getFirst().lastSharedEvent())
             .orElseGet(() -> choicePointNearPlayhead(target));
     show(target, choicePoint);
     ofStep.ifPresentOrElse(

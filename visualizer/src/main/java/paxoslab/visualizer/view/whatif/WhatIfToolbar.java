@@ -82,14 +82,14 @@ final class WhatIfToolbar extends VBox {
     methodChoice.getItems().setAll("start", "done");
     methodChoice.setAccessibleText("What its application calls");
     methodChoice.setValue("start");
-    methodChoice.setOnAction(e -> valueField.setDisable(!methodChoice.getValue().equals("start")));
+    methodChoice.setOnAction(_ -> valueField.setDisable(!methodChoice.getValue().equals("start")));
     instanceField.setAccessibleText("Instance");
     instanceField.setPrefColumnCount(3);
-    instanceField.setOnAction(e -> submitCall());
+    instanceField.setOnAction(_ -> submitCall());
     valueField.setAccessibleText("Value");
     valueField.setId("value");
     valueField.setPrefColumnCount(8);
-    valueField.setOnAction(e -> submitCall());
+    valueField.setOnAction(_ -> submitCall());
     HBox form =
         new HBox(
             peerChoice,
@@ -106,11 +106,11 @@ final class WhatIfToolbar extends VBox {
 
   private static void fillWhenOpened(MenuButton button, Supplier<List<MenuItem>> items) {
     button.setPopupSide(Side.TOP);
-    button.setOnShowing(e -> button.getItems().setAll(items.get()));
+    button.setOnShowing(_ -> button.getItems().setAll(items.get()));
     button.getItems().add(new MenuItem()); // A placeholder, because an empty menu doesn't open.
     // JavaFX places the menu before it knows its height, so it would cover its button.
-    button.setOnShown(e -> {
-      ContextMenu menu = button.getItems().get(0).getParentPopup();
+    button.setOnShown(_ -> {
+      ContextMenu menu = button.getItems().getFirst().getParentPopup();
       menu.setY(button.localToScreen(0, 0).getY() - menu.getHeight());
     });
   }

@@ -22,13 +22,13 @@ public class CanvasView extends StackPane {
     canvas.setManaged(false);
     canvas.widthProperty().bind(widthProperty());
     canvas.heightProperty().bind(heightProperty());
-    layoutBoundsProperty().addListener((property, oldValue, newValue) -> repaint());
+    layoutBoundsProperty().addListener((_, _, _) -> repaint());
     getChildren().add(canvas);
     getStyleClass().add("picture");
     setAccessibleRole(AccessibleRole.IMAGE_VIEW);
     setAccessibleText(accessibleName);
     // The theme may have changed while this view was not in a scene.
-    sceneProperty().addListener((property, oldValue, newValue) -> repaint());
+    sceneProperty().addListener((_, _, _) -> repaint());
   }
 
   public void setPainter(Function<DrawingOptions, Drawing> newPainter) {

@@ -27,7 +27,7 @@ public final class CopySupport {
   /** Gives every text in a window a context menu. Text fields have their own. */
   public static void installContextMenu(Parent root) {
     ContextMenu menu = new ContextMenu();
-    root.addEventFilter(MouseEvent.MOUSE_PRESSED, e -> menu.hide());
+    root.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> menu.hide());
     root.setOnContextMenuRequested(e -> {
       Node clicked = (Node) e.getTarget();
       menu.getItems().setAll(menuItems(clicked, root));

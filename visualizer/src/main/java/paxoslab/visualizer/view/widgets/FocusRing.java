@@ -30,7 +30,7 @@ public final class FocusRing extends Region {
             Platform.requestNextPulse();
           }
         });
-    window.addEventFilter(MouseEvent.MOUSE_PRESSED, mouse -> ring.turnOff());
+    window.addEventFilter(MouseEvent.MOUSE_PRESSED, _ -> ring.turnOff());
     return ring;
   }
 
@@ -41,7 +41,7 @@ public final class FocusRing extends Region {
     setVisible(false);
     setViewOrder(-1);
     sceneProperty()
-        .addListener((property, oldScene, newScene) -> {
+        .addListener((_, oldScene, newScene) -> {
           if (oldScene != null) {
             oldScene.removePostLayoutPulseListener(follow);
           }

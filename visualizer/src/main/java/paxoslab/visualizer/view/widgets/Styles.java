@@ -151,7 +151,7 @@ public final class Styles {
     Button button = styled(new Button(text), styles);
     button.setAccessibleText(description);
     setTooltip(button, description);
-    button.setOnAction(e -> action.run());
+    button.setOnAction(_ -> action.run());
     button.setMinWidth(Button.USE_PREF_SIZE);
     return button;
   }
@@ -161,7 +161,7 @@ public final class Styles {
    * slow to build.
    */
   public static void setTooltip(Control control, String text) {
-    control.setOnMouseEntered(e -> {
+    control.setOnMouseEntered(_ -> {
       if (control.getTooltip() == null) {
         control.setTooltip(new Tooltip(text));
       }
@@ -194,7 +194,7 @@ public final class Styles {
   public static MenuItem verbatimMenuItem(String text, Runnable action) {
     MenuItem item = new MenuItem(text);
     item.setMnemonicParsing(false);
-    item.setOnAction(e -> action.run());
+    item.setOnAction(_ -> action.run());
     return item;
   }
 

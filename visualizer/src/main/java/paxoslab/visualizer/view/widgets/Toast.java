@@ -24,7 +24,7 @@ public final class Toast extends HBox {
     getStyleClass().addAll("bar", "notice");
     setMaxSize(USE_PREF_SIZE, USE_PREF_SIZE);
     StackPane.setAlignment(this, Pos.BOTTOM_RIGHT);
-    hideTimer.setOnFinished(e -> clear());
+    hideTimer.setOnFinished(_ -> clear());
     clear();
   }
 

@@ -84,7 +84,7 @@ class CardsTest {
         .containsSubsequence("currentTerm", "log", "role", "servers")
         .doesNotContain("env");
 
-    press(cards.cards().get(0).actions(), "Time out");
+    press(cards.cards().getFirst().actions(), "Time out");
     room.compute();
     RunFields after = fields(room, ROOT);
     assertThat(texts(room, after, cards)).containsSequence("role", "FOLLOWER → CANDIDATE");
@@ -94,7 +94,7 @@ class CardsTest {
             - room.player.micros();
     assertThat(left).isBetween(300_000L, 600_000L);
 
-    press(cards.cards().get(0).controls(), "Keep open");
+    press(cards.cards().getFirst().controls(), "Keep open");
     cards.open(5);
     cards.open(6);
     assertThat(cards.cards()).extracting(NodeCard::lane).containsExactly(follower, 6);
@@ -145,9 +145,9 @@ class CardsTest {
     for (int pixel = 0; pixel < 40; pixel++) {
       scroller.accept(1);
     }
-    assertThat(cards.cards().get(0).firstRow()).isEqualTo(2);
+    assertThat(cards.cards().getFirst().firstRow()).isEqualTo(2);
     scroller.accept(-1_000);
-    assertThat(cards.cards().get(0).firstRow()).isZero();
+    assertThat(cards.cards().getFirst().firstRow()).isZero();
   }
 
   @Test

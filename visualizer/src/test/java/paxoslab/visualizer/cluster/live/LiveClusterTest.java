@@ -136,7 +136,8 @@ class LiveClusterTest {
   void aNewLeaderRecoversTheSlotOfTheCrashedOne() {
     Classroom room = withAcceptsInFlight();
     String label =
-        MessageLabel.of(room.commands.messagesInFlight().get(0).arrow(), room.timeline()).text();
+        MessageLabel.of(room.commands.messagesInFlight().getFirst().arrow(), room.timeline())
+            .text();
     assertThat(texts(room)).filteredOn(label::equals).hasSize(4);
     room.give(room.commands.crashOrRestart());
     assertThat(selected(room).down()).isTrue();

@@ -115,7 +115,8 @@ class LabelsTest {
   void aLabelGoesBesideItsMarkIfAboveItWouldBeNearerToTheNextLane() {
     List.of(76.0, 100.0, 124.0).forEach(labels::lane);
     labels.at(new Point(95, 100), 8, LabelSide.ABOVE, "crashed", FONT, 0, 0);
-    assertThat(box(written().get(0)).isCutBy(new Point(103, 100), new Point(SIDE, 100))).isTrue();
+    assertThat(box(written().getFirst()).isCutBy(new Point(103, 100), new Point(SIDE, 100)))
+        .isTrue();
   }
 
   @Test
@@ -148,7 +149,7 @@ class LabelsTest {
   void aStartCallIsLabelledOnItsLeft() {
     line(100, 100, SIDE, 20);
     labels.at(new Point(100, 100), 5, LabelSide.LEFT, "start x", FONT, 0, 0);
-    assertThat(box(written().get(0)).right()).isLessThanOrEqualTo(100);
+    assertThat(box(written().getFirst()).right()).isLessThanOrEqualTo(100);
   }
 
   @Test
@@ -223,7 +224,7 @@ class LabelsTest {
   @Test
   void aLabelOnItsMessageHidesTheLineBehindIt() {
     labels.on(List.of(line(0, 40, SIDE, 40)), "prepare 3", FONT, 1, 0);
-    Box text = box(written().get(0));
+    Box text = box(written().getFirst());
 
     assertThat(sketch.finish().marks(Mark.Box.class))
         .singleElement()
@@ -248,7 +249,7 @@ class LabelsTest {
     labels.role(line(0, 100, SIDE, 100), ribbon, List.of(), 2, texts, FONT, 1);
 
     assertThat(written()).extracting(Mark.Words::text).containsExactly("leads");
-    Box label = labels.written().get(0).box();
+    Box label = labels.written().getFirst().box();
     assertThat(label.y() + label.height() / 2).isEqualTo(100);
   }
 }

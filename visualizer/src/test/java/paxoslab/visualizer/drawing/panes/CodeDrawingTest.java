@@ -23,7 +23,7 @@ class CodeDrawingTest {
   @Test
   void aLongStatementWrapsInTheTypeOfAShortOne() {
     String statement = "votes.add(peer, reply); ".repeat(10).strip();
-    Mark.Font usualFont = draw("return;").get(0).font();
+    Mark.Font usualFont = draw("return;").getFirst().font();
 
     List<Mark.Words> texts = draw(statement);
 

@@ -50,13 +50,13 @@ class EvidenceTest {
     }
     b.finding("promise-honest", ANSWER, 1, text, List.of(evidence));
     Trace run = b.build();
-    Finding finding = run.findings().get(0).shownBy(List.of(evidence), Locations.of(where));
+    Finding finding = run.findings().getFirst().shownBy(List.of(evidence), Locations.of(where));
     return new Timeline(
         Samples.adapted(new Trace(run.header(), List.of(), run.events(), List.of(finding))));
   }
 
   private static Evidence evidence(Timeline run) {
-    return Evidence.of(run.trace().findings().get(0), run);
+    return Evidence.of(run.trace().findings().getFirst(), run);
   }
 
   @Test
@@ -102,7 +102,7 @@ class EvidenceTest {
     for (String name : List.of("03-why-promises", "16-stale-get", "18-early-reply")) {
       Path file = ProjectRoot.ofProcess().resolve("docs/gallery/" + name + ".jsonl");
       Timeline run = new Timeline(TraceFile.open(file).trace());
-      Finding finding = run.trace().findings().get(0);
+      Finding finding = run.trace().findings().getFirst();
       Map<Integer, Integer> numbers = Evidence.of(finding, run).numbers();
       assertThat(numbers.get(run.eventOf(finding))).as(name).isPositive();
       assertThat(numbers.values()).as(name).contains(1, 2);
@@ -134,7 +134,7 @@ class EvidenceTest {
     Path file = ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     String text = "get(\"b\") returned \"1\".";
-    Finding finding = run.trace().findings().get(0).saying(text);
+    Finding finding = run.trace().findings().getFirst().saying(text);
     assertThat(new FindingText(finding, run).forDiagram(finding.text()))
         .endsWith("get(b) returned \"1\"");
   }
@@ -144,9 +144,9 @@ class EvidenceTest {
     Labs.tryLoad("shards", ProjectRoot.ofProcess());
     Path file = ProjectRoot.ofProcess().resolve("labs/shards/gallery/half-a-swap.jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
-    Evidence proof = Evidence.of(run.trace().findings().get(0), run);
+    Evidence proof = Evidence.of(run.trace().findings().getFirst(), run);
     assertThat(proof.verdict()).isEqualTo("c0's swap came between two requests of c1's swap(b, a)");
-    assertThat(ProofPoint.listFor(run.trace().findings().get(0), run))
+    assertThat(ProofPoint.listFor(run.trace().findings().getFirst(), run))
         .extracting(ProofPoint::caption)
         .containsExactly(
             "c1 read a = \"1\"",
@@ -186,7 +186,7 @@ class EvidenceTest {
   void aQuestionAboutALineNamesIt() {
     Timeline run = run("It lost that.", "Acceptor.prepare, Acceptor.java:36", ANSWER);
     RuleEntry law = RuleEntry.ofLab(Severity.HARD, "law", "A law.", "", "What runs before {line}?");
-    Finding lost = run.trace().findings().get(0).by(law);
+    Finding lost = run.trace().findings().getFirst().by(law);
     assertThat(FindingCaptions.question(lost, run))
         .isEqualTo("What runs before line 36 of Acceptor.java?");
   }

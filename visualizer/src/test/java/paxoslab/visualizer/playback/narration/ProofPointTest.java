@@ -32,7 +32,7 @@ class ProofPointTest {
 
   private static List<String> said(String text, List<Step> steps, Integer... marks) {
     Timeline run = run(text, marks);
-    Finding finding = run.trace().findings().get(0).marking(List.of(marks)).saying(text, steps);
+    Finding finding = run.trace().findings().getFirst().marking(List.of(marks)).saying(text, steps);
     return ProofPoint.listFor(finding, run).stream()
         .map(point ->
             (point instanceof ProofPoint.Numbered step ? step.number() : 0) + " " + point.caption())
@@ -71,7 +71,7 @@ class ProofPointTest {
     Finding finding =
         run.trace()
             .findings()
-            .get(0)
+            .getFirst()
             .extended(
                 "", new Step(FIRST, "p1 promises"), new Step(SECOND, "p1 forgets").blamed(true));
     assertThat(List.of(FIRST, SECOND, THIRD))

@@ -77,7 +77,7 @@ class ProtocolTest {
 
     assertThat(last(run, "s1").log())
         .extracting(NodeState.Cell::text)
-        .contains(Operations.of(run).all().get(0).text(8));
+        .contains(Operations.of(run).all().getFirst().text(8));
   }
 
   @Test

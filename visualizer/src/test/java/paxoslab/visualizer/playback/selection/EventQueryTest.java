@@ -129,7 +129,7 @@ class EventQueryTest {
 
   @Test
   void keywordsMatchViolationsAndDroppedMessages() {
-    assertThat(find("finding")).containsExactly(run.eventOf(run.trace().findings().get(0)));
+    assertThat(find("finding")).containsExactly(run.eventOf(run.trace().findings().getFirst()));
     Timeline busy = new Timeline(Samples.busy());
     assertThat(EventQuery.parse("dropped", busy).matches())
         .isNotEmpty()

@@ -172,7 +172,7 @@ class EventSelectionTest {
     b.finding("exception-escaped", last, 0, "An exception escaped.", List.of());
     Timeline run = new Timeline(b.build());
 
-    BitSet proof = selection(run).forViolation(run.trace().findings().get(0));
+    BitSet proof = selection(run).forViolation(run.trace().findings().getFirst());
     assertThat(proof.stream()).contains(own, crash);
   }
 
@@ -223,7 +223,7 @@ class EventSelectionTest {
 
   private static void assertLostReplyIsShown(Timeline run) {
     Arrow lost = run.arrows().stream().filter(Arrow::isLost).findFirst().orElseThrow();
-    Set<Integer> proof = Evidence.of(run.trace().findings().get(0), run).numbers().keySet();
+    Set<Integer> proof = Evidence.of(run.trace().findings().getFirst(), run).numbers().keySet();
     for (BitSet shown : List.of(selection(run).forWholeRun(), selection(run).focusedOn(proof))) {
       assertThat(run.arrows())
           .filteredOn(arrow -> arrow.to() == lost.from() || arrow.equals(lost))
@@ -259,7 +259,7 @@ class EventSelectionTest {
   void theViolationsEntryIsShownReachingEachServer() throws IOException {
     Labs.tryLoad("raft", ProjectRoot.ofProcess());
     Timeline run = run("labs/raft/gallery/figure-8b-early-commit.jsonl");
-    int broken = run.eventOf(run.trace().findings().get(0));
+    int broken = run.eventOf(run.trace().findings().getFirst());
     assertThat(selection(run).focusedOn(List.of(broken)).stream())
         .filteredOn(i -> run.event(i) instanceof TraceEvent.Deliver)
         .filteredOn(

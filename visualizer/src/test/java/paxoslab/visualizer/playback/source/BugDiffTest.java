@@ -77,7 +77,7 @@ class BugDiffTest {
         assertThat(page.rows())
             .hasSizeLessThanOrEqualTo(BugDiff.MAX_PAGE_LINES)
             .anyMatch(row -> row.kind() == Kind.BUG);
-        assertThat(page.rows().get(0).text()).isEqualTo("A.java");
+        assertThat(page.rows().getFirst().text()).isEqualTo("A.java");
       }
     }
   }

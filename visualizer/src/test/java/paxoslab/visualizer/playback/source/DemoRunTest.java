@@ -47,11 +47,16 @@ class DemoRunTest {
     String peer =
         FaultsCommand.write(directory.resolve(DemoBug.FOLDER), demo.fault().apply(reference))
             .toString();
-    LessonMethod test = demo.order(GradedSuite.lessons()).get(0);
+    LessonMethod test = demo.order(GradedSuite.lessons()).getFirst();
     Grader grader = new Grader(SolutionFinder.find(peer, root), RunOptions.defaults());
 
     Trace run =
-        grader.grade(List.of(test), GradingListener.SILENT).results().get(0).told().orElseThrow();
+        grader
+            .grade(List.of(test), GradingListener.SILENT)
+            .results()
+            .getFirst()
+            .told()
+            .orElseThrow();
 
     Finding violation = run.failure().orElseThrow();
     assertThat(violation.ruleId()).isEqualTo(Rules.VALUE_ADOPTED.id());

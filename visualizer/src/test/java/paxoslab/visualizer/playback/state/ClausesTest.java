@@ -20,7 +20,7 @@ class ClausesTest {
 
   private Map<Integer, String> told(String reason) throws IOException {
     Trace run = ShardRuns.toldToOne(folder);
-    Finding finding = run.findings().get(0).saying("It is wrong: " + reason + ".");
+    Finding finding = run.findings().getFirst().saying("It is wrong: " + reason + ".");
     Trace told = new Trace(run.header(), List.of(), run.events(), List.of(finding));
     return FindingText.captionsUpTo(new Timeline(Samples.adapted(told)), run.events().size());
   }
@@ -41,9 +41,9 @@ class ClausesTest {
   @Test
   void callIsNotRelabelledInsideALongerName() throws IOException {
     Timeline run = new Timeline(ShardRuns.toldToOne(folder));
-    TimelineOperation operation = Operations.of(run).all().get(0);
+    TimelineOperation operation = Operations.of(run).all().getFirst();
     String call = OperationText.call(SerialReplay.toModelOperation(run, operation));
-    FindingText text = new FindingText(run.trace().findings().get(0), run);
+    FindingText text = new FindingText(run.trace().findings().getFirst(), run);
 
     assertThat(operation.label()).isNotEqualTo(call);
     assertThat(text.forDiagram("c1's " + call + ", un" + call))

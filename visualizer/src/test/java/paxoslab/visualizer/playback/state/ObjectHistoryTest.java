@@ -40,7 +40,7 @@ class ObjectHistoryTest {
         """
             .replace("ADD", ADD)
             .replace("SUM", SUM);
-    String header = Files.readAllLines(known).get(0);
+    String header = Files.readAllLines(known).getFirst();
     Path file = Files.writeString(folder.resolve("lost-reply.jsonl"), header + "\n" + run);
 
     Timeline timeline = new Timeline(TraceFile.open(file).trace());

@@ -98,7 +98,7 @@ class OnlyProvenStateTest {
   @Test
   void aTermThatAServerNeitherSendsNorWritesIsNotAdopted() throws IOException {
     Timeline run = recorded(ONE_WORD);
-    int arrives = Roles.of(run).changes(1).get(0);
+    int arrives = Roles.of(run).changes(1).getFirst();
     int writes = run.where(e -> e instanceof TraceEvent.Disk d && d.peer() == 1).nextSetBit(0);
 
     assertThat(Roles.of(until(run, arrives)).at(arrives, 1).epoch()).isNegative();

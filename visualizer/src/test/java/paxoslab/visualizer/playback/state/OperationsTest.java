@@ -26,7 +26,7 @@ class OperationsTest {
   private final Operations operations = Operations.of(run);
 
   private int at(String query) {
-    return EventQuery.parse(query, run).matches().get(0);
+    return EventQuery.parse(query, run).matches().getFirst();
   }
 
   private TimelineOperation operationLabelled(String text) {

@@ -94,7 +94,8 @@ class RaftProofsTest {
   /** Each server's log is the one that survives on its disk. */
   private void assertLogsMatchDisks(int at) {
     for (int lane : run.peerLanes()) {
-      Value.Struct disk = (Value.Struct) ReconstructedDisks.of(run).at(at, lane).get(0).durable();
+      Value.Struct disk =
+          (Value.Struct) ReconstructedDisks.of(run).at(at, lane).getFirst().durable();
       assertThat(ServerTable.of(run).log().at(at, lane))
           .as(run.laneName(lane))
           .extracting(LogHistory.Entry::value)
@@ -113,7 +114,7 @@ class RaftProofsTest {
         .hasSize(4);
     assertThat(ProofPoint.cause(steps, finding, run).caption()).contains("late vote of term 1");
     assertThat(Blame.of(finding, run, RunSources.NONE).orElseThrow().location())
-        .isEqualTo(run.event(steps.get(0).index()).at());
+        .isEqualTo(run.event(steps.getFirst().index()).at());
   }
 
   @Test
@@ -141,7 +142,7 @@ class RaftProofsTest {
   void aWhatIfReportsAStallWhileTheClientStillWaits() throws Exception {
     play("client-stays-with-its-server", "T09", 1);
     WhatIf tree = WhatIf.of(run.trace(), wrong);
-    WhatIfChange other = Runs.changes(tree.original(), finding.at()).get(0);
+    WhatIfChange other = Runs.changes(tree.original(), finding.at()).getFirst();
 
     WhatIfOutcome came =
         WhatIfOutcome.of(tree.branchFrom(tree.original(), other), run, RunSources.NONE);
@@ -231,7 +232,7 @@ class RaftProofsTest {
   void aLongLogShowsTheEntryThatTheCauseNames() {
     play("leader-never-goes-back", "T12", 5);
 
-    assertThat(steps.get(0).caption()).contains("entry 8");
+    assertThat(steps.getFirst().caption()).contains("entry 8");
     assertThat(drawn()).contains("#8").doesNotContain("#20");
   }
 
@@ -248,7 +249,7 @@ class RaftProofsTest {
     playEdited(folder, DELETION, "// Deletes nothing.", "T15");
     int at = run.eventOf(finding);
     Value.Struct disk =
-        (Value.Struct) ReconstructedDisks.of(run).at(at, finding.peer()).get(0).durable();
+        (Value.Struct) ReconstructedDisks.of(run).at(at, finding.peer()).getFirst().durable();
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
 
     assertThat(ServerTable.of(run).log().at(at, finding.peer()))

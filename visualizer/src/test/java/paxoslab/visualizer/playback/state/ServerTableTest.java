@@ -138,12 +138,12 @@ class ServerTableTest {
         RuleEntry.ofLab(Severity.HARD, "law", "A law.", "", "Which leaderCommit is it?");
     Finding broken = Finding.of(law, "s0 said yes.").by(law).at(got + 1, 0);
     Trace adapted = run(List.of(broken)).trace();
-    Finding parsed = adapted.findings().get(0);
+    Finding parsed = adapted.findings().getFirst();
     List<String> fields = List.of("prevLogIndex");
     Finding named =
         parsed.with(new Facts("", List.of(), List.of(), List.of(), fields, 0, 0, false, false));
     Timeline run = new Timeline(new Trace(adapted.header(), List.of(), events, List.of(named)));
-    Diagram diagram = new Diagram(run, (text, font) -> text.length() * 7);
+    Diagram diagram = new Diagram(run, (text, _) -> text.length() * 7);
     Drawing picture = diagram.draw(DrawingOptions.of(1920, 1080, Theme.DARK), got + 1);
     assertThat(picture.marks(Mark.Words.class))
         .extracting(Mark.Words::text)

@@ -35,7 +35,7 @@ class StateFromDiskTest {
   }
 
   private static Timeline failsAfter(Timeline run, List<TraceEvent> events) {
-    TraceEvent last = events.get(events.size() - 1);
+    TraceEvent last = events.getLast();
     String rule = HostRules.EXCEPTION_ESCAPED.id();
     Finding thrown =
         new Finding(

@@ -18,7 +18,7 @@ class BackgroundRunnerTest {
   void discardedJobDeliversNoResultEvenIfItHasFinished() throws Exception {
     Toolkit.onScreen(() -> {
       CompletableFuture<Thread> player = new CompletableFuture<>();
-      playing.submit(() -> player.complete(Thread.currentThread()), any -> results.add("old"));
+      playing.submit(() -> player.complete(Thread.currentThread()), _ -> results.add("old"));
       // Its result now waits for the window's thread.
       player.get().join();
       playing.discardAll();
