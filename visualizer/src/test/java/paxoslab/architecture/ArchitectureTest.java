@@ -98,6 +98,7 @@ class ArchitectureTest {
           "diagnose.QuorumSummary",
           "diagnose.ServerLog",
           "diagnose.Step",
+          "diagnose.StoreLogSection",
           "diagnose.StoreText",
           "diagnose.ViolationHeadline",
           "diagnose.resources.Account",

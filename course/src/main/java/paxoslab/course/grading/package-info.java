@@ -8,7 +8,8 @@
  * <p>Imports {@code child}, {@code course}, {@code course.results}, {@code course.rubric}, {@code
  * diagnose}, {@code explore}, {@code host}, {@code intake}, {@code junit}, {@code lab}, {@code
  * localize}, {@code os}, {@code report}, {@code rules}, {@code runner}, {@code scenario}, {@code
- * solution}, {@code solution.bytecode}, {@code store}, {@code trace}, {@code util.files}.
+ * solution}, {@code solution.bytecode}, {@code store}, {@code trace}, {@code util.files}, {@code
+ * wire}.
  *
  * <pre>{@code
  * List<Submission> found = Submissions.fromPaths(List.of(Path.of("ada.zip"), Path.of("bob")));

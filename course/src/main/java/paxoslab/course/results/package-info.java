@@ -3,6 +3,6 @@
  *
  * <p>Imports {@code child}, {@code course}, {@code course.rubric}, {@code graded}, {@code host},
  * {@code junit}, {@code os}, {@code report}, {@code rules}, {@code runner}, {@code solution},
- * {@code trace}, {@code util.files}.
+ * {@code trace}, {@code util.files}, {@code wire}.
  */
 package paxoslab.course.results;
