@@ -85,7 +85,7 @@ final class SourceQuotes {
           event.peer() == finding.peer()
               && finding.facts().tasks().isEmpty()
               && labels.size() < MAX_LINES - 1;
-      if (isOwnAction || reported.toString().equals(event.at())) {
+      if (isOwnAction || reported.equals(event.at())) {
         label(event.at(), describe(event));
       }
     }
@@ -93,7 +93,7 @@ final class SourceQuotes {
     eventText
         .index
         .eventsBefore(finding.at() + 1, TraceEvent.class)
-        .filter(event -> event.peer() == finding.peer() && reported.toString().equals(event.at()))
+        .filter(event -> event.peer() == finding.peer() && reported.equals(event.at()))
         .reduce((_, later) -> later)
         .ifPresent(event -> label(event.at(), describe(event)));
   }

@@ -366,7 +366,7 @@ final class VarsReport {
         stepEvents.stream().filter(event -> event < trigger).reduce((_, later) -> later);
     Optional<Integer> next = stepEvents.stream().filter(event -> event > trigger).findFirst();
     // If a message triggered the step, this is where it was sent. A message that the test
-    // scripted has the location PLAYED, and no student's code behind it.
+    // scripted has no student's code behind it.
     Optional<TraceEvent> send =
         index
             .event(trigger)
