@@ -21,6 +21,7 @@ record Block(Explanation told) {
   private static final int LABEL = 14;
   private static final int TEXT = WIDTH - MARGIN.length() - LABEL - 2;
   private static final int MOST_TITLE = 56;
+  private static final int HEADING_LINES = 1;
 
   private static final int MOST_OUTPUT = 5;
   private static final int MIN_OUTPUT = 2;
@@ -40,8 +41,8 @@ record Block(Explanation told) {
     SECOND_OPERATION
   }
 
-  /** The text with the cuts that it needs to fit its lines. */
-  String text() {
+  /** The lines below the heading, with the cuts that they need to fit. */
+  String body() {
     if (told.hints != Hints.FULL) {
       return breach(false) + output(MOST_OUTPUT) + again();
     }
@@ -56,15 +57,17 @@ record Block(Explanation told) {
                 + (cuts.contains(Cut.EARLIER_OUTPUT) ? lastOutput : output)
                 + question(cuts)
                 + commands;
-    return text.apply(neededCuts(cuts -> text.apply(cuts).lines().count() <= told.maxLines()));
+    return text.apply(
+        neededCuts(cuts -> HEADING_LINES + text.apply(cuts).lines().count() <= told.maxLines()));
   }
 
   /** The lines with only one task, and all else. */
   long lineCount() {
     Set<Cut> cuts = Set.of(Cut.TASKS_AFTER_ONE);
-    return (breach(true) + run(cuts) + output(MOST_OUTPUT) + question(cuts) + again())
-        .lines()
-        .count();
+    return HEADING_LINES
+        + (breach(true) + run(cuts) + output(MOST_OUTPUT) + question(cuts) + again())
+            .lines()
+            .count();
   }
 
   private static Set<Cut> neededCuts(Predicate<Set<Cut>> fits) {
@@ -93,7 +96,7 @@ record Block(Explanation told) {
    */
   List<String> steps() {
     return Stream.of(
-            breach(false),
+            heading() + "\n" + breach(false),
             question(Set.of()),
             run(Set.of()) + quotes() + output(MOST_OUTPUT),
             again())
@@ -104,8 +107,7 @@ record Block(Explanation told) {
   /** The quotes name events of the run, so lower hint levels have none. */
   private String breach(boolean withQuotes) {
     String broke =
-        headline()
-            + paragraph("Scenario", told.trace.scenarioOf(told.finding).orElse(""))
+        paragraph("Scenario", told.trace.scenarioOf(told.finding).orElse(""))
             + paragraph("What broke", told.hints.redact(told.finding));
     return told.hints == Hints.NONE
         ? broke
@@ -221,12 +223,13 @@ record Block(Explanation told) {
                 told.debug.stream().limit(1), told.debug.stream().skip(1).flatMap(Block::wrap)));
   }
 
-  private String headline() {
+  /** The first line, without a line feed. */
+  String heading() {
     Heading h = told.heading;
     String right = "%8s     %s".formatted(h.points(), h.run());
     int room = WIDTH - right.length() - 2;
     String left = Brief.fit(h.lesson() + MARGIN + h.title(), room);
-    return StringUtils.rightPad(left, Math.min(room, MOST_TITLE)) + MARGIN + right + "\n";
+    return StringUtils.rightPad(left, Math.min(room, MOST_TITLE)) + MARGIN + right;
   }
 
   static String paragraph(String label, String text) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
 import paxoslab.check.store.StoreChecks;
@@ -466,6 +467,16 @@ public final class Explanation {
 
   /** The block of the report: lines of at most 80 columns, each ended by a line feed. */
   public String text() {
-    return new Block(this).text();
+    return text(UnaryOperator.identity());
+  }
+
+  /** The same with a style, such as a colour, for its heading. */
+  public String text(UnaryOperator<String> headingStyle) {
+    return headingStyle.apply(new Block(this).heading()) + "\n" + textBelowHeading();
+  }
+
+  /** The block without its first line, which names the test, its points and the run. */
+  public String textBelowHeading() {
+    return new Block(this).body();
   }
 }

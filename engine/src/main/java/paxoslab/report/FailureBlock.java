@@ -25,9 +25,9 @@ import paxoslab.util.Phrases;
 
 /** One failure in full: the breach, the rule, the line, the story, and how to replay it. */
 record FailureBlock(RunAgain again, Hints hints, CodeLines code) {
-  /** The lines of the block, each ended by a line feed. */
-  String text(Mistake mistake, Optional<Path> trace) {
-    return explanation(mistake, trace).at(hints).text();
+  /** The block as far as the hint level shows it. */
+  Explanation of(Mistake mistake, Optional<Path> trace) {
+    return explanation(mistake, trace).at(hints);
   }
 
   /** The same in the steps in which a student learns of it; one step if it is told at once. */

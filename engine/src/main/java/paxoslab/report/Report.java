@@ -393,10 +393,16 @@ public record Report(
     if (mistake.isBrief()) {
       return mistake.finding().text();
     }
-    Optional<Path> trace = traces.apply(mistake.first().lesson());
-    String text = new FailureBlock(again, hints, code).text(mistake, trace);
-    int head = text.indexOf('\n');
-    return notesOn(mistake) + palette.bad(text.substring(0, head)) + text.substring(head);
+    return notesOn(mistake) + block(mistake).text(palette::bad);
+  }
+
+  /** The block of a failure that isn't brief, for a reader who has been given its heading. */
+  String failureBelowHeading(Mistake mistake) {
+    return block(mistake).textBelowHeading();
+  }
+
+  private Explanation block(Mistake mistake) {
+    return new FailureBlock(again, hints, code).of(mistake, traces.apply(mistake.first().lesson()));
   }
 
   private String notesOn(Mistake mistake) {

@@ -51,7 +51,7 @@ public final class TestFailures {
     return failure(
         oneLine || mistake.isBrief()
             ? run + ": " + report.reason(result)
-            : run + "\n" + report.failure(result).split("\n", 2)[1],
+            : run + "\n" + report.failureBelowHeading(mistake),
         Stream.concat(frames(places, solution), stack.testFrames(test.method())));
   }
 

@@ -95,10 +95,8 @@ record ExploreText(
       out.append(summary).append(palette.good("no rule was violated")).append('\n');
       out.append(caveats());
     } else {
-      String explanation = explainFailure(failure, rerunCommands, hints, code);
-      int headlineEnd = explanation.indexOf('\n');
-      out.append('\n').append(palette.bad(explanation.substring(0, headlineEnd)));
-      out.append(explanation.substring(headlineEnd)).append('\n');
+      Explanation explanation = explainFailure(failure, rerunCommands, hints, code);
+      out.append('\n').append(explanation.text(palette::bad)).append('\n');
       String rule = hints == Hints.NONE ? "a rule" : failure.finding().ruleId();
       out.append(summary).append(palette.bad("the last one violated " + rule)).append('\n');
     }
@@ -204,7 +202,7 @@ record ExploreText(
    * Explains the shrunk version of a failing run: the violation, all events if they fit on a page,
    * and the commands that view and debug it. The hint level limits how much is revealed.
    */
-  String explainFailure(FailingRun run, RunAgain rerunCommands, Hints hints, CodeLines code) {
+  Explanation explainFailure(FailingRun run, RunAgain rerunCommands, Hints hints, CodeLines code) {
     Trace original = run.original().trace();
     Trace shrunk = run.shrunk().trace();
     Finding finding = run.finding();
@@ -225,8 +223,7 @@ record ExploreText(
         .withWatch(rerunCommands.watch(run.file(), finding.at()))
         .withVariables(rerunCommands.vars(run.file()))
         .withDebug(rerunCommands.replay(run.file()), "(exactly this run, every time)")
-        .at(hints)
-        .text();
+        .at(hints);
   }
 
   /**

@@ -124,7 +124,8 @@ public record ExtraSearch(
     FailingRun failure = FailingRun.write(failing, shortest, output, name);
     return describeViolation(
         ExploreText.ofRandomSearch(scope, search.coverage(), failure)
-            .explainFailure(failure, rerunCommands, hints, new CodeLines(solution.sources())));
+            .explainFailure(failure, rerunCommands, hints, new CodeLines(solution.sources()))
+            .text());
   }
 
   private static String describeViolation(String explanation) {
