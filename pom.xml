@@ -181,6 +181,8 @@
               <!-- "classfile" would warn that Commons CSV lacks the jar of its annotations. -->
               <arg>-Xlint:all,-serial,-processing,-options,-path,-try,-classfile</arg>
               <arg>-XDstringConcat=${lab.stringConcat}</arg>
+              <!-- Lists every switch that lacks a case, not only the first. Error Prone needs it too. -->
+              <arg>--should-stop=ifError=FLOW</arg>
             </compilerArgs>
           </configuration>
         </plugin>
@@ -429,7 +431,6 @@
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
                 <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
                 <arg>-XDcompilePolicy=simple</arg>
-                <arg>--should-stop=ifError=FLOW</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>

@@ -311,6 +311,7 @@ class LeadingFactTest {
   private String fullText(Mistake problem) {
     return new FailureBlock(
             new RunAgain(ROOT, ROOT, "skeleton"), Hints.FULL, new CodeLines(sources))
-        .text(problem, Optional.of(Path.of("run.jsonl")));
+        .of(problem, Optional.of(Path.of("run.jsonl")))
+        .text();
   }
 }
