@@ -11,8 +11,8 @@ import paxoslab.trace.Header.ScenarioSpan;
 
 /**
  * Rewrites the lines of a trace file whose ids have gaps, so that each id is a position. A
- * reference to an event that the file lacks is removed. The lines must have been checked by {@link
- * LineDecoder}, and are changed in place.
+ * reference to an event that the file lacks is removed. The lines must have been checked by their
+ * decoders, and are changed in place.
  */
 final class Renumbering {
   private static final Pattern ID_IN_TEXT = Pattern.compile("(?<=\\bevent )\\d{1,9}\\b");

@@ -21,7 +21,7 @@ public final class TraceReader {
 
   private final TraceSink sink;
   private final Header header;
-  private final LineDecoder decoder;
+  private final EventDecoder decoder;
   private final StoredIds ids = new StoredIds();
   private final Renumbering renumbering = new Renumbering(ids);
   private int lastId = TraceEvent.NONE;
@@ -31,7 +31,7 @@ public final class TraceReader {
   private TraceReader(TraceSink sink, Header header) {
     this.sink = sink;
     this.header = header;
-    this.decoder = new LineDecoder(header);
+    this.decoder = new EventDecoder(header);
   }
 
   /**
@@ -66,7 +66,7 @@ public final class TraceReader {
   /** Reads only the header, however long the file is. */
   public static Header header(Path file) throws IOException {
     try (JsonLines lines = JsonLines.open(file)) {
-      return LineDecoder.readHeader(lines.readFirstLine());
+      return HeaderDecoder.readHeader(lines.readFirstLine());
     }
   }
 
@@ -104,7 +104,7 @@ public final class TraceReader {
   }
 
   private static List<String> readAll(JsonLines lines, TraceSink sink) throws IOException {
-    Header header = LineDecoder.readHeader(lines.readFirstLine());
+    Header header = HeaderDecoder.readHeader(lines.readFirstLine());
     sink.header(header);
     TraceReader reader = new TraceReader(sink, header);
     sink.storedIds(reader.ids);
@@ -136,10 +136,10 @@ public final class TraceReader {
       }
       case "finding" -> {
         findings = true;
-        Finding finding = decoder.readFinding(line);
+        Finding finding = FindingDecoder.readFinding(line, header);
         if (ids.hasGaps()) {
           renumbering.rewriteFinding(line);
-          finding = decoder.readFinding(line);
+          finding = FindingDecoder.readFinding(line, header);
         }
         sink.finding(
             line.has("facts")

@@ -134,7 +134,7 @@ class ArchitectureTest {
           "scenario.PendingProposal",
           "scenario.Supervisor",
           "sim.Knowledge",
-          "trace.LineDecoder",
+          "trace.EventDecoder",
           "trace.RecordType",
           "trace.TraceEvent",
           "wire.Messages");

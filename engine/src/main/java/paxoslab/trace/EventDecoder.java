@@ -3,18 +3,11 @@ package paxoslab.trace;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Fate;
 import paxoslab.api.Request;
-import paxoslab.rules.RuleEntry;
-import paxoslab.rules.Severity;
-import paxoslab.rules.ViolatedRule;
-import paxoslab.rules.ViolationCause;
-import paxoslab.trace.Facts.Budget;
-import paxoslab.trace.Header.ScenarioSpan;
 import paxoslab.trace.TraceEvent.Call;
 import paxoslab.trace.TraceEvent.Done;
 import paxoslab.trace.TraceEvent.Invoke;
@@ -26,14 +19,12 @@ import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.TraceEvent.StatusIs;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
-import paxoslab.wire.LineNote;
 import paxoslab.wire.Location;
 import paxoslab.wire.Value;
 
 /**
- * Converts the JSON lines of a trace file into a header, events and violations ({@link Finding}).
- * It is the inverse of {@link LineEncoder}, and {@code docs/formats/trace.md} specifies the format.
- * An event looks like this:
+ * Converts a line of a trace file into an event. It is the inverse of {@link LineEncoder}, and
+ * {@code docs/formats/trace.md} specifies the format. An event looks like this:
  *
  * <pre>{@code
  * {"id":2,"t":2100,"kind":"deliver","rpc":7,"from":0,"to":1,"send":1}
@@ -44,12 +35,8 @@ import paxoslab.wire.Value;
  * they need vary. The decoder checks that each event's nodes are in the header, and that it refers
  * only to earlier events.
  */
-final class LineDecoder {
-  // The oldest and newest versions of the format. Header names each for what it added.
-  private static final int MIN_VERSION = Header.SIMULATED;
-  private static final int MAX_VERSION = Header.DISKS;
-
-  private final int nodeCount;
+final class EventDecoder {
+  private final Header header;
 
   /** By their texts, because most events share a few lines. */
   private final Map<String, Location> sourceLines = new HashMap<>();
@@ -61,187 +48,9 @@ final class LineDecoder {
    */
   private final boolean isPaxos;
 
-  LineDecoder(Header header) {
-    nodeCount = header.nodes().size();
+  EventDecoder(Header header) {
+    this.header = header;
     isPaxos = header.lab().isEmpty();
-  }
-
-  /**
-   * Decodes a trace's first line. An unsupported format or version is reported before any other
-   * error.
-   */
-  static Header readHeader(JsonValue line) throws TraceFormatException {
-    int version = readSupportedVersion(line);
-    Map<String, String> params = new LinkedHashMap<>();
-    for (JsonValue param : line.get("params").fields()) {
-      params.put(param.name(), param.string());
-    }
-    List<Header.Node> nodes = new ArrayList<>();
-    for (JsonValue node : line.get("nodes").items()) {
-      nodes.add(
-          new Header.Node(
-              node.requireObject().string("name"), node.requireObject().string("role")));
-    }
-    return new Header(
-        line.string("scenario"),
-        line.string("title"),
-        line.longValue("seed"),
-        params,
-        nodes,
-        line.stringOrNull("solution"),
-        line.stringOrNull("solutionSha256"),
-        line.longValue("rpcTimeoutMicros"),
-        version,
-        line.has("omitted")
-            ? readOmitted(line.get("omitted").requireObject())
-            : Header.Omitted.NOTHING,
-        line.objects("scenarioSpans", LineDecoder::readScenarioSpan));
-  }
-
-  private static ScenarioSpan readScenarioSpan(JsonValue span) throws TraceFormatException {
-    return new ScenarioSpan(
-        span.string("title"),
-        span.intOrDefault("from", 0),
-        span.intOrDefault("to", ScenarioSpan.UNFINISHED));
-  }
-
-  private static int readSupportedVersion(JsonValue line) throws TraceFormatException {
-    if (!line.isString("format") || !line.string("format").equals(LineEncoder.FORMAT)) {
-      throw line.error(
-          "format",
-          "expected the header of a trace: {\"format\":\"%s\",\"version\":%d,…}"
-              .formatted(LineEncoder.FORMAT, MIN_VERSION));
-    }
-    long version = line.longValue("version");
-    if (version < MIN_VERSION || version > MAX_VERSION) {
-      String remedy = version > MAX_VERSION ? "update Paxos Lab" : "record the run again";
-      throw line.error(
-          "version",
-          "%d; this version of Paxos Lab reads versions %d to %d: %s"
-              .formatted(version, MIN_VERSION, MAX_VERSION, remedy));
-    }
-    return (int) version;
-  }
-
-  /** Reads the header's account of what was left out to keep the file within its size limit. */
-  private static Header.Omitted readOmitted(JsonValue omitted) throws TraceFormatException {
-    return new Header.Omitted(
-        omitted.longValue("limit"),
-        omitted.isTrue("diskValues"),
-        omitted.intOrDefault("events", 0));
-  }
-
-  /** Decodes a violation or warning. Only its rule and its text are required. */
-  Finding readFinding(JsonValue line) throws TraceFormatException {
-    return new Finding(
-        readRule(line),
-        readSeverity(line),
-        line.intOrDefault("at", TraceEvent.NONE),
-        line.has("peer") ? readNodeIndex(line, "peer") : TraceEvent.NONE,
-        line.string("text"),
-        line.list("evidence", JsonValue::intValue),
-        readLocation(line, "where"),
-        line.has("cause") ? ViolationCause.withId(line.string("cause")) : null,
-        line.list("marks", JsonValue::intValue),
-        line.objects("steps", LineDecoder::readStep),
-        line.has("facts") ? readFacts(line.get("facts").requireObject()) : Facts.NONE,
-        line.has("summary") ? readSummary(line.get("summary").requireObject()) : Summary.NONE,
-        line.has("origin") ? readOrigin(line.get("origin").requireObject()) : Origin.DETECTED);
-  }
-
-  private static ViolatedRule readRule(JsonValue line) throws TraceFormatException {
-    return line.has("law")
-        ? new ViolatedRule.Declared(readLabInvariant(line))
-        : ViolatedRule.withId(line.string("rule"));
-  }
-
-  private static Facts readFacts(JsonValue facts) throws TraceFormatException {
-    return new Facts(
-        facts.stringOrEmpty("key"),
-        facts.list("nodes", JsonValue::intValue),
-        facts.list("values", JsonValue::string),
-        facts.list("expected", JsonValue::string),
-        facts.list("fields", JsonValue::string),
-        facts.intOrDefault("logIndex", 0),
-        facts.has("waited") ? facts.longValue("waited") : 0,
-        facts.isTrue("countsVotes"),
-        facts.isTrue("duplicate"),
-        Anomaly.fromId(facts.stringOrEmpty("anomaly")),
-        facts.list("tasks", JsonValue::string),
-        facts.has("budget") ? readBudget(facts.get("budget").requireObject()) : Budget.NONE,
-        facts.has("restart")
-            ? new Facts.Recovery(
-                facts.intOrDefault("restart", 0), facts.list("reads", JsonValue::string))
-            : null);
-  }
-
-  private static Budget readBudget(JsonValue budget) throws TraceFormatException {
-    List<Budget.Row> rows = new ArrayList<>();
-    for (JsonValue item : budget.get("rows").items()) {
-      JsonValue row = item.requireObject();
-      rows.add(
-          new Budget.Row(
-              row.string("type"),
-              readLocation(row, "line"),
-              row.longValue("amount"),
-              row.longValue("repeats")));
-    }
-    return new Budget(
-        budget.string("resource"),
-        budget.string("unit"),
-        budget.intOrDefault("units", 0),
-        budget.longValue("limit"),
-        budget.intOrDefault("limitUnits", 0),
-        rows);
-  }
-
-  private static Summary readSummary(JsonValue summary) throws TraceFormatException {
-    return new Summary(
-        summary.stringOrEmpty("headline"),
-        summary.stringOrEmpty("brief"),
-        summary.stringOrEmpty("symptom"),
-        summary.list("asides", JsonValue::string),
-        summary.objects("captions", LineDecoder::readStep));
-  }
-
-  private static Origin readOrigin(JsonValue origin) throws TraceFormatException {
-    List<LineNote> notes =
-        origin.objects(
-            "notes",
-            note -> new LineNote(Location.parse(note.string("line")), note.string("text")));
-    return new Origin(
-        origin.isTrue("proved"),
-        origin.intOrDefault("event", TraceEvent.NONE),
-        origin.stringOrNull("source"),
-        List.copyOf(notes));
-  }
-
-  /** Reads a step of a violation's explanation, which describes one event. */
-  private static Finding.Step readStep(JsonValue step) throws TraceFormatException {
-    return new Finding.Step(
-        step.get("event").intValue(),
-        step.string("text"),
-        step.stringOrEmpty("label"),
-        step.isTrue("blamed"),
-        Finding.Clue.NONE,
-        readLocation(step, "line"));
-  }
-
-  private static Severity readSeverity(JsonValue line) throws TraceFormatException {
-    return line.has("severity") ? line.get("severity").enumValue(Severity.values()) : Severity.HARD;
-  }
-
-  /**
-   * Reads the description of an invariant that a lab declared, which the trace carries because the
-   * engine doesn't know it.
-   */
-  private static RuleEntry readLabInvariant(JsonValue line) throws TraceFormatException {
-    return RuleEntry.ofLab(
-        readSeverity(line),
-        line.string("rule"),
-        line.string("law"),
-        line.stringOrEmpty("source"),
-        line.stringOrEmpty("question"));
   }
 
   /** Decodes an event, whose kind, id and time the caller has already read. */
@@ -417,12 +226,7 @@ final class LineDecoder {
   }
 
   private int readNodeIndex(JsonValue line, String name) throws TraceFormatException {
-    JsonValue field = line.get(name);
-    int node = field.intValue();
-    if (node < 0 || node >= nodeCount) {
-      throw field.error("the header has " + nodeCount + " nodes, counted from 0; found " + node);
-    }
-    return node;
+    return HeaderDecoder.readNodeIndex(line.get(name), header);
   }
 
   private static int readCause(JsonValue line, int id) throws TraceFormatException {
@@ -452,11 +256,5 @@ final class LineDecoder {
   private @Nullable Location readSourceLine(JsonValue line) throws TraceFormatException {
     String text = line.stringOrNull("at");
     return text == null ? null : sourceLines.computeIfAbsent(text, Location::parse);
-  }
-
-  private static @Nullable Location readLocation(JsonValue object, String field)
-      throws TraceFormatException {
-    String text = object.stringOrNull(field);
-    return text == null ? null : Location.parse(text);
   }
 }
