@@ -166,7 +166,7 @@ public record InstalledLab(
    */
   public Consumer<TraceEvent> checks(Header header, Consumer<Finding> sink, LongConsumer meter) {
     List<TraceEvent> run = new ArrayList<>();
-    LawChecks lawChecks = newLawChecks(declaration.laws(), header, run, sink);
+    LawChecks lawChecks = newLawChecks(header, run, sink);
     ServiceChecks resultChecks = new ServiceChecks(header, new RunIndex(run), model, sink, meter);
     List<Consumer<TraceEvent>> baseChecks =
         baseLab == null
@@ -193,7 +193,7 @@ public record InstalledLab(
       boolean isMember = group.contains(nodes.size());
       nodes.add(isMember ? node : new Node(node.name(), Node.CLIENT));
     }
-    LawChecks laws = newLawChecks(declaration.laws(), header.with(nodes), run, sink);
+    LawChecks laws = newLawChecks(header.with(nodes), run, sink);
     return event -> {
       if (group.contains(event.peer())) {
         laws.on(event);
@@ -211,24 +211,23 @@ public record InstalledLab(
     if (allAreInvariantViolations) {
       return findings;
     }
-    List<TraceEvent> eventsSoFar = new ArrayList<>();
     List<Law> laws = declaration.laws();
-    LawChecks lawChecks = newLawChecks(laws, header, eventsSoFar, _ -> {});
-    for (TraceEvent event : run) {
-      eventsSoFar.add(event);
-      lawChecks.on(event);
-    }
+    FailureCauses causes =
+        new FailureCauses(header, laws, newDecoder(), kit.hasReplicatedServers(), run);
     return findings.stream()
-        .map(lawChecks::causeOf)
+        .map(causes::causeOf)
         .map(finding -> RejectionContext.addTo(finding, laws, header, run))
         .map(finding -> UndoneWriteHint.addTo(finding, header, run))
         .toList();
   }
 
-  private LawChecks newLawChecks(
-      List<Law> laws, Header header, List<TraceEvent> run, Consumer<Finding> sink) {
-    Decoder decoder = new Decoder(client.getClassLoader(), kit.apiPackage());
-    return new LawChecks(header, laws, decoder, kit.hasReplicatedServers(), run, sink);
+  private LawChecks newLawChecks(Header header, List<TraceEvent> run, Consumer<Finding> sink) {
+    return new LawChecks(
+        header, declaration.laws(), newDecoder(), kit.hasReplicatedServers(), run, sink);
+  }
+
+  private Decoder newDecoder() {
+    return new Decoder(client.getClassLoader(), kit.apiPackage());
   }
 
   // ---- Adapting the lab's files to a course ----

@@ -309,7 +309,7 @@ public final class Moment {
    * #millisSince} for the same event.
    */
   public Duration time() {
-    context.checks.recordClockRead(law);
+    context.checks.reporter.recordClockRead(law);
     return Duration.ofSeconds(context.micros / 1_000_000, context.micros % 1_000_000 * 1_000);
   }
 
@@ -369,7 +369,7 @@ public final class Moment {
 
   /** The milliseconds from an earlier moment to this one. */
   public long millisSince(Moment earlier) {
-    context.checks.recordClockRead(law);
+    context.checks.reporter.recordClockRead(law);
     return (context.micros - earlier.context.micros) / 1_000;
   }
 
@@ -440,7 +440,7 @@ public final class Moment {
 
   /** As {@link #breaks(String, Collection)}, with a separate headline. */
   public void breaks(ViolationMessage message, Collection<Moment> others) {
-    context.checks.reportViolation(law, this, message, List.copyOf(others));
+    context.checks.reporter.reportViolation(law, this, message, List.copyOf(others));
   }
 
   /** Reports that this message violates the invariant on its own, without other evidence. */
@@ -450,7 +450,7 @@ public final class Moment {
 
   /** As {@link #breaksByItself(String)}, with a separate headline. */
   public void breaksByItself(ViolationMessage message) {
-    context.checks.reportViolation(law, this, message, List.of());
+    context.checks.reporter.reportViolation(law, this, message, List.of());
   }
 
   /**
@@ -471,7 +471,8 @@ public final class Moment {
 
   /** As {@link #explains(Moment, String, Moment...)}, with a separate headline. */
   public void explains(Moment reply, ViolationMessage message, Moment... more) {
-    context.checks.addCandidateCause(reply.law, this, context.other, reply, message, List.of(more));
+    context.checks.reporter.addCandidateCause(
+        reply.law, this, context.other, reply, message, List.of(more));
   }
 
   /**
@@ -485,6 +486,6 @@ public final class Moment {
 
   /** As {@link #isImpossible(String)}, with a separate headline. */
   public void isImpossible(ViolationMessage message) {
-    context.checks.addImpossibleMessage(law, this, message);
+    context.checks.reporter.addImpossibleMessage(law, this, message);
   }
 }

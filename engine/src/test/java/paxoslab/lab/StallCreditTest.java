@@ -24,9 +24,9 @@ class StallCreditTest {
   /** Of 10 points, if one seed passes and the other fails an expectation. */
   private int earned(boolean partial, Law... laws) throws NoSuchMethodException {
     Decoder decoder = new Decoder(getClass().getClassLoader());
-    LawChecks checks =
-        new LawChecks(trace.header(), List.of(laws), decoder, false, trace.events(), _ -> {});
-    Finding reported = checks.causeOf(Finding.of(Rules.LESSON, "no leader"));
+    FailureCauses causes =
+        new FailureCauses(trace.header(), List.of(laws), decoder, false, trace.events());
+    Finding reported = causes.causeOf(Finding.of(Rules.LESSON, "no leader"));
     LessonMethod lesson =
         new LessonMethod(
             "T01",
