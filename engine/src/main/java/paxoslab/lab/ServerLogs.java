@@ -93,34 +93,48 @@ public final class ServerLogs<O> {
     }
   }
 
-  // The values of Held.how. COUNTED means that a leader answered a client about an entry that is on
-  // a majority only if its own copy is counted.
-  private static final String SENT = "sent it to";
-  private static final String ACKNOWLEDGED = "acknowledged it to";
-  private static final String COUNTED = "answered";
+  /** An action by which a server shows that it has an entry. */
+  public enum Action {
+    /** As a leader, it sent the entry to a follower. */
+    SENT("sent it to"),
+    /** As a follower, it acknowledged the entry. */
+    ACKNOWLEDGED("acknowledged it to"),
+    /** As a leader, it replied to a client about an entry that needs its copy for a majority. */
+    COUNTED("answered");
+
+    private final String phrase;
+
+    Action(String phrase) {
+      this.phrase = phrase;
+    }
+  }
 
   /**
    * The last entry that a server is known to have.
    *
    * @param leaderTerm the term of the leader from which it has the entry
-   * @param how the action that shows this, as a phrase for reports, such as {@code acknowledged it
-   *     to}
+   * @param action the action that shows this
    * @param since the moment of that action
    */
-  public record Held(int leaderTerm, Place last, String how, Moment since) {
+  public record Held(int leaderTerm, Place last, Action action, Moment since) {
+    /** The action as a phrase for reports, such as {@code acknowledged it to}. */
+    public String how() {
+      return action.phrase;
+    }
+
     /** True if the server acknowledged the entry to its leader. */
     public boolean isAcknowledged() {
-      return how.equals(ACKNOWLEDGED);
+      return action == Action.ACKNOWLEDGED;
     }
 
     /** Whether the server, as a leader, counted its own copy when it replied to a client. */
     public boolean isCounted() {
-      return how.equals(COUNTED);
+      return action == Action.COUNTED;
     }
 
     /** Whether it is a leader that has only sent the entry, which need not be on its disk yet. */
     private boolean isOnlySent() {
-      return how.equals(SENT);
+      return action == Action.SENT;
     }
 
     private boolean isLaterThan(Held other) {
@@ -199,7 +213,7 @@ public final class ServerLogs<O> {
   }
 
   private void onRequestSent(Moment now, Piece<O> piece) {
-    advanceLastHeld(now, new Held(piece.leaderTerm(), piece.last(), SENT, now));
+    advanceLastHeld(now, new Held(piece.leaderTerm(), piece.last(), Action.SENT, now));
   }
 
   private void onRequestReceived(Moment now, Piece<O> piece) {
@@ -233,7 +247,7 @@ public final class ServerLogs<O> {
 
   private void onReplySent(Moment now, Piece<O> piece, boolean ok) {
     if (ok) {
-      advanceLastHeld(now, new Held(piece.leaderTerm(), piece.last(), ACKNOWLEDGED, now));
+      advanceLastHeld(now, new Held(piece.leaderTerm(), piece.last(), Action.ACKNOWLEDGED, now));
     } else {
       piece.places().forEach(arrivalsAt(now.node())::remove);
     }
@@ -266,7 +280,7 @@ public final class ServerLogs<O> {
     }
     boolean needsOwnCopy = entry.index() > acknowledged.upTo(term, now.majority());
     if (needsOwnCopy) {
-      lastCounted.put(now.node(), new Held(term, entry, COUNTED, now));
+      lastCounted.put(now.node(), new Held(term, entry, Action.COUNTED, now));
     }
   }
 

@@ -76,7 +76,10 @@ public final class TapeRecorder {
         NodeInput.Turn turn = input.turns().get(startedTurns++);
         boolean withLines =
             !tape.isHalfFull() || input.turns().size() - startedTurns < FINAL_TURNS_WITH_LINES;
-        tracer.beginTurn(turn, withLines);
+        tracer.beginTurn(turn);
+        if (!withLines) {
+          tracer.truncateTurn();
+        }
         // Replace a memory audit by a harmless query, because the audit would count the
         // recorder's copies as values that the node still holds.
         Stimulus stimulus =

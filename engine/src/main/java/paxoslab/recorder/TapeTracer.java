@@ -35,6 +35,16 @@ final class TapeTracer implements TaskTracer {
   /** The average number of slots per turn that may be scanned for unreported writes. */
   private static final int SCAN_BUDGET_PER_TURN = 500;
 
+  /** How much of the running turn is being recorded. */
+  private enum Detail {
+    /** Each line with its values, and each change of an object. */
+    LINES,
+    /** Only the changes, during polls that are not to be recorded. */
+    CHANGES,
+    /** Nothing, until the turn's end scans for its changes. */
+    TRUNCATED
+  }
+
   /** A value on the tape and, if it is an object, the version of its content. */
   private record VersionedValue(int value, int version) {}
 
@@ -85,10 +95,7 @@ final class TapeTracer implements TaskTracer {
   /** True during the twin check, which compares a state machine with restored copies of it. */
   private boolean isTwinCheck;
 
-  /** False after the turn was truncated, and during polls that are not to be recorded. */
-  private boolean recordingLines;
-
-  private boolean truncated;
+  private Detail detail = Detail.CHANGES;
 
   /**
    * The slots that may still be scanned for writes that the instrumentation missed. It starts with
@@ -104,7 +111,7 @@ final class TapeTracer implements TaskTracer {
     this.heap = heap;
   }
 
-  void beginTurn(NodeInput.Turn turn, boolean recordsLines) {
+  void beginTurn(NodeInput.Turn turn) {
     tape.op(Op.TURN);
     if (turn.stimulus() instanceof Stimulus.Restart) {
       roots.clear();
@@ -113,12 +120,8 @@ final class TapeTracer implements TaskTracer {
     actionsInTurn = 0;
     recordsPolls = turn.recordsPolls();
     isTwinCheck = turn.stimulus() instanceof Stimulus.CompareTwins;
-    recordingLines = true;
-    truncated = false;
+    detail = Detail.LINES;
     inTurn = true;
-    if (!recordsLines) {
-      truncateTurn();
-    }
   }
 
   /** Ends the turn; {@code receivers} are the nodes to which it sent requests. */
@@ -128,7 +131,7 @@ final class TapeTracer implements TaskTracer {
     // Scan for a truncated turn's changes and, as the budget allows, for the rare writes that the
     // instrumentation misses, such as those through a stored set::add.
     boolean ranLines = lineCount > firstLineOfTurn;
-    if (truncated || (scanBudget > 0 && ranLines)) {
+    if (detail == Detail.TRUNCATED || (scanBudget > 0 && ranLines)) {
       scanBudget -= heap.updateAll(roots, Tape.NONE);
     }
     if (!tape.isFull()) {
@@ -142,10 +145,10 @@ final class TapeTracer implements TaskTracer {
     tape.op(Op.END).list(new int[0]); // No receivers.
   }
 
-  private void truncateTurn() {
+  /** Omits the remaining lines of the turn. */
+  void truncateTurn() {
     tape.op(Op.TRUNCATED);
-    recordingLines = false;
-    truncated = true;
+    detail = Detail.TRUNCATED;
   }
 
   // ---- tasks ----
@@ -159,8 +162,10 @@ final class TapeTracer implements TaskTracer {
 
   @Override
   public void pollingBegins() {
-    recordingLines &= recordsPolls;
-    if (inTurn && recordingLines) {
+    if (detail == Detail.LINES && !recordsPolls) {
+      detail = Detail.CHANGES;
+    }
+    if (isRecordingLines()) {
       tape.op(Op.POLLS);
     }
   }
@@ -293,10 +298,14 @@ final class TapeTracer implements TaskTracer {
    * action.
    */
   private boolean admitAction() {
-    if (recordingLines && inTurn && (++actionsInTurn > MAX_ACTIONS_PER_TURN || tape.isFull())) {
+    if (isRecordingLines() && (++actionsInTurn > MAX_ACTIONS_PER_TURN || tape.isFull())) {
       truncateTurn();
     }
-    return recordingLines && inTurn;
+    return isRecordingLines();
+  }
+
+  private boolean isRecordingLines() {
+    return detail == Detail.LINES && inTurn;
   }
 
   private void writeLine(boolean isMethodEntry) {
@@ -355,7 +364,7 @@ final class TapeTracer implements TaskTracer {
   /** Records the change of an object; {@code target} is null if it is unknown which one changed. */
   @Override
   public void wrote(@Nullable Object target) {
-    if (!inTurn || truncated) {
+    if (!inTurn || detail == Detail.TRUNCATED) {
       return;
     }
     int line = admitAction() ? ensureLineOnTape() : Tape.NONE;
