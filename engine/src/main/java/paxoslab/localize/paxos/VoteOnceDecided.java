@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
@@ -43,6 +42,9 @@ public final class VoteOnceDecided {
    */
   private record Experiment(List<Request<?>> setup, ReplyProbe probe, String behaviour) {}
 
+  /** The result of an experiment that has confirmed this cause. */
+  private record Proof(int decidedAt, String behaviour, @Nullable Location line) {}
+
   private final Finding finding;
   private final FailedRun run;
   private final TraceEvent violatingEvent;
@@ -59,46 +61,70 @@ public final class VoteOnceDecided {
 
   /** Returns the violation with this cause, if a replay confirms it. */
   public Optional<Finding> explain() {
-    Request<?> request = index.request(violatingEvent).map(TraceEvent.Send::msg).orElse(null);
-    if (!(violatingEvent instanceof Reply) || request == null || Messages.ballot(request) < 0) {
-      return Optional.empty();
-    }
+    return index
+        .request(violatingEvent)
+        .map(TraceEvent.Send::msg)
+        .filter(request -> violatingEvent instanceof Reply && Messages.ballot(request) >= 0)
+        .flatMap(this::prove)
+        .map(
+            proof -> withEvidence(withSentences(finding, proof), proof).because(Cause.VOTE_SWAYED));
+  }
+
+  /** Tests whether the decision changes a fresh peer's vote on this request. */
+  private Optional<Proof> prove(Request<?> request) {
     Decision decision = findDecision(Messages.seq(request)).orElse(null);
     Experiment experiment =
         decision == null ? null : experiment(request, decision.value()).orElse(null);
     if (decision == null || experiment == null) {
       return Optional.empty();
     }
-    ChooseArgs choose = new ChooseArgs(Messages.seq(request), decision.value());
-    List<Request<?>> withChoose = new ArrayList<>(List.of(choose));
-    withChoose.addAll(experiment.setup());
-    if (peer.replyMatches(experiment.probe(), turns(experiment.setup()), 0)
-        || !peer.replyMatches(experiment.probe(), turns(withChoose), 0)) {
+    List<Request<?>> undecided = experiment.setup();
+    List<Request<?>> decided = new ArrayList<>(undecided);
+    decided.addFirst(new ChooseArgs(Messages.seq(request), decision.value()));
+    if (repliesWrongly(undecided, experiment.probe())
+        || !repliesWrongly(decided, experiment.probe())) {
       return Optional.empty();
     }
-    // A promise may omit an acceptance that was never stored. Then blame the accept handler's line.
-    Location acceptLine = lineOfLastReply(withChoose);
-    boolean unstored =
-        run.isAbout(Rules.PROMISE_HONEST)
-            && acceptLine != null
-            && !acceptLine.equals(lineOfLastReply(experiment.setup()));
-    return Optional.of(describe(decision, experiment, unstored ? acceptLine : finding.where()));
+    return Optional.of(
+        new Proof(decision.at(), experiment.behaviour(), blamedLine(undecided, decided)));
   }
 
-  private Finding describe(Decision decision, Experiment experiment, @Nullable Location line) {
+  private boolean repliesWrongly(List<Request<?>> setup, ReplyProbe probe) {
+    return peer.replyMatches(probe, turns(setup), 0);
+  }
+
+  /**
+   * A promise may omit an acceptance that was never stored. Then blame the accept handler's line.
+   */
+  private @Nullable Location blamedLine(List<Request<?>> undecided, List<Request<?>> decided) {
+    Location acceptLine = lineOfLastReply(decided);
+    boolean isUnstored =
+        run.isAbout(Rules.PROMISE_HONEST)
+            && acceptLine != null
+            && !acceptLine.equals(lineOfLastReply(undecided));
+    return isUnstored ? acceptLine : finding.where();
+  }
+
+  /** Adds the decision to the violation's steps and text. */
+  private Finding withSentences(Finding violation, Proof proof) {
     String name = index.name(violatingEvent.peer());
-    String caption = "%s learned the decision, and now %s".formatted(name, experiment.behaviour());
+    String caption = "%s learned the decision, and now %s".formatted(name, proof.behaviour());
+    String eventReference = " (event %d)".formatted(proof.decidedAt());
     String sentence =
-        "%s knew the decision before that (event %d), and now %s"
-            .formatted(name, decision.at(), experiment.behaviour());
-    return finding
-        .withSteps(new Finding.Step(decision.at(), caption))
+        "%s knew the decision before that%s, and now %s"
+            .formatted(name, eventReference, proof.behaviour());
+    return violation
+        .withSteps(new Finding.Step(proof.decidedAt(), caption))
         .followedBy(sentence)
-        .shownBy(FailedRun.mergeEventIds(finding.evidence(), decision.at()), line)
-        .withNote(line, "votes differently once the decision is known")
-        .marking(FailedRun.mergeEventIds(finding.marks(), decision.at()))
-        .withAside(" (event %d)".formatted(decision.at()))
-        .because(Cause.VOTE_SWAYED);
+        .withAside(eventReference);
+  }
+
+  /** Points the violation at the decision's event and at the blamed line. */
+  private static Finding withEvidence(Finding violation, Proof proof) {
+    return violation
+        .shownBy(FailedRun.mergeEventIds(violation.evidence(), proof.decidedAt()), proof.line())
+        .marking(FailedRun.mergeEventIds(violation.marks(), proof.decidedAt()))
+        .withNote(proof.line(), "votes differently once the decision is known");
   }
 
   /** The first event that shows that the peer knows the decision. */
@@ -106,19 +132,19 @@ public final class VoteOnceDecided {
     return index
         .eventsBefore(violatingEvent.id(), TraceEvent.class)
         .filter(event -> event.peer() == violatingEvent.peer())
-        .flatMap(event -> decision(event, seq))
+        .flatMap(event -> decisionShownBy(event, seq).stream())
         .findFirst();
   }
 
-  private Stream<Decision> decision(TraceEvent event, int seq) {
+  private Optional<Decision> decisionShownBy(TraceEvent event, int seq) {
     if (event instanceof StatusIs status && status.seq() == seq && status.isChosen()) {
-      return Stream.ofNullable(status.value()).map(value -> new Decision(event.id(), value));
+      return Optional.ofNullable(status.value()).map(value -> new Decision(event.id(), value));
+    } else if (event instanceof Reply reply
+        && index.request(reply).map(TraceEvent.Send::msg).orElse(null) instanceof ChooseArgs choose
+        && choose.seq() == seq) {
+      return Optional.of(new Decision(event.id(), choose.v()));
     }
-    return event instanceof Reply reply
-        ? index.request(reply).map(TraceEvent.Send::msg).stream()
-            .filter(msg -> msg instanceof ChooseArgs choose && choose.seq() == seq)
-            .map(msg -> new Decision(event.id(), ((ChooseArgs) msg).v()))
-        : Stream.empty();
+    return Optional.empty();
   }
 
   private Optional<Experiment> experiment(Request<?> request, Object value) {
