@@ -366,15 +366,18 @@ public sealed class Service<C> extends LessonNetwork permits Store {
     if (requests() > 0) {
       // LESSON is the rule for a test's own expectations.
       cluster.expect(condition, Rules.LESSON.id(), failureMessage);
-      return;
+    } else {
+      expectOfSilentSolution(condition, "no node has sent a message, so " + failureMessage);
     }
-    // A solution that has sent nothing is reported as unfinished, unless it has no stubs left.
-    String silenceMessage = "no node has sent a message, so " + failureMessage;
+  }
+
+  /** A solution that has sent nothing is reported as unfinished, unless it has no stubs left. */
+  private void expectOfSilentSolution(boolean condition, String failureMessage) {
     if (!condition && searchSpace != null && !searchSpace.hasStubs()) {
-      cluster.expect(/* condition= */ false, Rules.LESSON.id(), silenceMessage);
+      cluster.expect(/* condition= */ false, Rules.LESSON.id(), failureMessage);
     } else {
       cluster.expect(
-          condition, HostRules.NOT_IMPLEMENTED.id(), "not implemented yet: " + silenceMessage);
+          condition, HostRules.NOT_IMPLEMENTED.id(), "not implemented yet: " + failureMessage);
     }
   }
 
