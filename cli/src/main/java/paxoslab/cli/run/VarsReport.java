@@ -8,13 +8,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.run.DebuggerLayout.Detail;
 import paxoslab.debug.DebugException;
-import paxoslab.debug.DebugNotice;
 import paxoslab.debug.Debugger;
 import paxoslab.debug.ExecutedLine;
 import paxoslab.debug.FailingStep;
 import paxoslab.debug.NodeStep;
 import paxoslab.debug.Position;
-import paxoslab.debug.RecentChanges;
 import paxoslab.debug.Recording;
 import paxoslab.debug.Variable;
 import paxoslab.debug.VariableChange;
@@ -23,9 +21,7 @@ import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.report.Shell;
 import paxoslab.rules.HostRules;
-import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
-import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
@@ -94,119 +90,8 @@ final class VarsReport {
   /**
    * True if the test gave up waiting for something. Only then does it record how long it waited.
    */
-  private static boolean missedDeadline(Finding failure) {
+  static boolean missedDeadline(Finding failure) {
     return failure.facts().waited() > 0;
-  }
-
-  /**
-   * Returns the text that {@code --code} adds to {@code ./lab why}: the failing step's lines, and
-   * the waiting tasks if the run made no progress.
-   */
-  String explainFailingStep() throws DebugException {
-    Finding failure = trace.failure().orElse(null);
-    FailingStep step = failure == null ? null : stepThatShows(failure);
-    if (failure == null || step == null) {
-      return "";
-    }
-    Position position = step.at();
-    Recording recording = debugger.record(position.node());
-    if (!recording.covers(position.event())) {
-      throw new DebugException(
-          recording.notices().getFirst()); // Says why the recording ends early.
-    }
-    // After a missed deadline, only the tasks that still wait at the end of the run are suspects.
-    int violationEvent = failure.at();
-    int waitsEvent =
-        missedDeadline(failure) ? lastEvent() : Math.max(violationEvent, position.event());
-    String waits =
-        madeNoProgress() ? waits(new Position(position.node(), waitsEvent, /* line= */ null)) : "";
-    if (step.arbitrary()) {
-      return waits; // The step merely happens to be the last before the test gave up.
-    }
-    return fieldHistoryCommands(step)
-        + waits
-        + "\nThe bug may be on another line. Here is the code that ran, with its variables.\n"
-        + DebuggerLayout.notices(debugger.notices())
-        + failingLines(step);
-  }
-
-  /**
-   * Lists the last changes of the fields that the failing step or the waiting loop read, in at most
-   * {@code maxRows} rows below a heading.
-   */
-  String recentChanges(int maxRows) throws DebugException {
-    Finding failure = trace.failure().orElse(null);
-    // After an edit, the values would be those of other code than the report describes.
-    boolean isEdited =
-        debugger.notices().stream()
-            .anyMatch(notice -> notice.kind() == DebugNotice.Kind.CHANGED_CODE);
-    if (failure == null || isEdited) {
-      return "";
-    }
-    // A stalled node needs no failing step, which a long run's trace may lack.
-    Position at =
-        failure.isStall() && failure.peer() >= 0
-            ? new Position(failure.peer(), lastEvent(), /* line= */ null)
-            : Optional.ofNullable(stepThatShows(failure)).map(FailingStep::at).orElse(null);
-    if (at == null) {
-      return "";
-    }
-    Recording recording = debugger.record(at.node());
-    RecentChanges recent =
-        madeNoProgress()
-            ? RecentChanges.ofWaitingCode(recording, debugger.failingLine().orElse(null), maxRows)
-            : RecentChanges.ofStep(recording, at, maxRows);
-    return recent.changes().isEmpty()
-        ? ""
-        : "  Last changes of the fields that %s read in its step of event %d\n%s"
-            .formatted(
-                index.name(recording.node()),
-                recent.event(),
-                DebuggerLists.briefChanges(recent.changes()));
-  }
-
-  /**
-   * Returns the step in which a failure appears, or null if no single step would help to explain
-   * it.
-   */
-  private @Nullable FailingStep stepThatShows(Finding failure) throws DebugException {
-    if (isMeasuredBetweenSteps(failure) || hasNoLocation(failure)) {
-      return null;
-    }
-    // Only the twin check can show that a snapshot isn't restored correctly.
-    boolean needsTwinCheck = failure.violates(LabRules.SAVE_RESTORE);
-    return debugger
-        .failingStep()
-        .filter(step -> !needsTwinCheck || step.at().event() == NodeStep.TWIN_CHECK)
-        .orElse(null);
-  }
-
-  /**
-   * True if the failed check inspects the servers between steps, for example their memory use, so
-   * the last step is irrelevant.
-   */
-  private static boolean isMeasuredBetweenSteps(Finding failure) {
-    if (failure.kind() == Finding.Kind.EXPECTATION) {
-      // A test's assertion counts unless it points to a node or to events.
-      return failure.peer() == TraceEvent.NONE && failure.evidence().isEmpty();
-    }
-    boolean isLabInvariant = failure.isDeclared();
-    if (isLabInvariant || failure.violates(LabRules.SAVE_RESTORE)) {
-      return false;
-    }
-    // The remaining opt-in rules are about message counts, memory use and conflicting claims.
-    return LabRules.isOptIn(failure.ruleId()) || failure.violates(Rules.VALUES_RELEASED);
-  }
-
-  /**
-   * True if a violation points to no node, events or source line, and waiting tasks wouldn't
-   * explain it either.
-   */
-  private boolean hasNoLocation(Finding failure) {
-    return failure.peer() == TraceEvent.NONE
-        && failure.evidence().isEmpty()
-        && failure.line() == null
-        && !madeNoProgress();
   }
 
   /**
@@ -351,7 +236,11 @@ final class VarsReport {
     return out.toString();
   }
 
-  private int lastEvent() {
+  String nodeName(int node) {
+    return index.name(node);
+  }
+
+  int lastEvent() {
     return trace.events().getLast().id();
   }
 

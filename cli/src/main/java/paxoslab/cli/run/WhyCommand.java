@@ -12,7 +12,6 @@ import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.LessonChoice;
 import paxoslab.cli.common.SandboxOption;
 import paxoslab.cli.common.UserError;
-import paxoslab.cli.run.DebuggerLayout.Detail;
 import paxoslab.debug.DebugException;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Hints;
@@ -135,12 +134,8 @@ public final class WhyCommand extends LabCommand {
               /* solution= */ null, /* base= */ null, /* child= */ false, Hints.FULL);
       String command =
           "./lab vars " + Shell.ofProcess().path(surroundings().named(file)) + sandbox.suffix();
-      VarsReport report =
-          new VarsReport(
-              trace,
-              Debuggers.open(trace, asRecorded, sandbox.policy(root())),
-              Detail.ABBREVIATED,
-              command);
+      WhyReport report =
+          new WhyReport(trace, Debuggers.open(trace, asRecorded, sandbox.policy(root())), command);
       if (!showCode) {
         return report.recentChanges(rows);
       }
