@@ -133,7 +133,7 @@ public record RosterFile(
     if (worksheet.isPresent()) {
       return fromWorksheet(worksheet.get(), zone);
     }
-    Worksheet.rejectIncompleteGradebook(table);
+    CanvasLayout.rejectIncompleteGradebook(table);
     RosterFile roster = fromStaffTable(table, zone);
     requireOneRowEach(table, roster.rows);
     roster.rows.removeIf(row -> isTotalRow(row.student()));

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,10 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import paxoslab.course.CourseException;
 import paxoslab.course.CourseZone;
-import paxoslab.course.DateNotes;
 import paxoslab.course.Digests;
 import paxoslab.course.RosterColumn;
 import paxoslab.course.RosterTable;
@@ -28,12 +25,13 @@ import paxoslab.course.Student;
 
 /**
  * A grade table exported from Moodle or Canvas. It serves as a roster, and the grader fills it in
- * for upload. This class recognizes such a table, finds its grade column, and reads its students.
+ * for upload. This class finds its grade column, and reads and writes its grades. {@link
+ * WorksheetStudents} reads its students.
  *
  * <p>Moodle exports one table per assignment. Its headers are in the user's language, so columns
  * often have to be found by position (see {@link MoodleLayout}). Canvas exports the whole gradebook
- * with one column per assignment, of which {@link #withColumnNamed} or {@link #withGradeColumn}
- * selects one.
+ * with one column per assignment (see {@link CanvasLayout}), of which {@link #withColumnNamed} or
+ * {@link #withGradeColumn} selects one.
  *
  * @param gradeColumn the index of the grade column; for Canvas, valid only once the assignment is
  *     chosen
@@ -46,29 +44,7 @@ public record Worksheet(
   /** A student's id with an optional prefix, such as {@code Participant 17}. */
   private static final Pattern LAST_NUMBER = Pattern.compile("^\\D*(\\d+)$");
 
-  /** A Canvas assignment's column name, such as {@code Paxos (4711)}. */
-  private static final Pattern ASSIGNMENT = Pattern.compile("(.+) \\(\\d+\\)");
-
-  /** Canvas's student columns, in the order that its import requires. */
-  private static final List<String> CANVAS_COLUMNS =
-      List.of(
-          ("Student,LastName,FirstName,ID,SIS User ID,SIS Login ID,Integration ID,Root Account,"
-                  + "Section")
-              .split(","));
-
-  /** The dummy student that Canvas creates for a teacher's preview of the course. */
-  private static final String CANVAS_TEST_STUDENT = "Student, Test";
-
-  /** Canvas's computed columns, which are not assignments. */
-  private static final Pattern TOTAL =
-      Pattern.compile("(?:Current|Final|Override) (?:Score|Points|Grade)");
-
   static final Pattern NUMBER = Pattern.compile("\\d+(?:[.,]\\d+)?");
-
-  // The first positions at which Moodle's table can have these columns. Column 0 has the id.
-  private static final int MOODLE_NAME_INDEX = 1;
-  private static final int MOODLE_EMAIL_INDEX = 2;
-  private static final int MOODLE_GROUP_INDEX = 3;
 
   /** The platforms that export and import a grade table. */
   public enum Platform {
@@ -100,39 +76,13 @@ public record Worksheet(
   }
 
   static Optional<Worksheet> recognize(RosterTable table) {
-    RosterTable exact = withCanvasSpelling(table);
-    if (missingCanvasColumns(exact.header()).isEmpty()) {
+    RosterTable exact = CanvasLayout.asExported(table);
+    if (CanvasLayout.isGradebook(exact)) {
       return Optional.of(new Worksheet(Platform.CANVAS, exact, /* gradeColumn= */ 0));
     }
     RosterTable reordered = MoodleLayout.asExported(table);
     return MoodleLayout.findGradeColumn(reordered)
         .map(grade -> new Worksheet(Platform.MOODLE, reordered, grade));
-  }
-
-  /**
-   * Restores the letter case of Canvas's headers, because its import requires the exact spelling.
-   */
-  private static RosterTable withCanvasSpelling(RosterTable table) {
-    return table.withHeader(
-        name -> CANVAS_COLUMNS.stream().filter(name::equalsIgnoreCase).findFirst().orElse(name));
-  }
-
-  private static List<String> missingCanvasColumns(List<String> header) {
-    String nameColumn = header.contains("LastName") ? "LastName" : "Student";
-    return Stream.of(nameColumn, "ID", "Section").filter(name -> !header.contains(name)).toList();
-  }
-
-  /**
-   * Throws if a table that wasn't recognized has Canvas's row of maximums. As a class list, it
-   * would yield no upload, and a student called Points Possible.
-   */
-  static void rejectIncompleteGradebook(RosterTable unrecognized) {
-    if (unrecognized.rows().stream().anyMatch(Worksheet::hasMaximums)) {
-      List<String> missing = missingCanvasColumns(withCanvasSpelling(unrecognized).header());
-      throw new CourseException(
-          "%s: a Canvas gradebook without the column %s; give the table as Canvas exports it"
-              .formatted(unrecognized.file(), String.join(" and ", missing)));
-    }
   }
 
   public boolean isFromMoodle() {
@@ -172,7 +122,8 @@ public record Worksheet(
     for (String name : names) {
       List<String> found =
           assignments().stream()
-              .filter(column -> isSameName(column, name) || isSameName(title(column), name))
+              .filter(column ->
+                  isSameName(column, name) || isSameName(CanvasLayout.title(column), name))
               .toList();
       if (!found.isEmpty()) {
         return found.size() == 1
@@ -187,16 +138,9 @@ public record Worksheet(
     return RosterColumn.foldCase(first.strip()).equals(RosterColumn.foldCase(second.strip()));
   }
 
-  /** The name of an assignment without Canvas's number. */
-  static String title(String column) {
-    return ASSIGNMENT.matcher(column).replaceFirst("$1");
-  }
-
   /** Canvas's columns for assignments. */
   public List<String> assignments() {
-    return table.header().stream()
-        .filter(name -> ASSIGNMENT.matcher(name).matches() && !TOTAL.matcher(name).find())
-        .toList();
+    return table.header().stream().filter(CanvasLayout::isAssignment).toList();
   }
 
   /**
@@ -208,7 +152,9 @@ public record Worksheet(
         isFromMoodle()
             ? IntStream.range(0, table.header().size())
             : IntStream.concat(
-                CANVAS_COLUMNS.stream().mapToInt(table.header()::indexOf).filter(i -> i >= 0),
+                CanvasLayout.STUDENT_COLUMNS.stream()
+                    .mapToInt(table.header()::indexOf)
+                    .filter(i -> i >= 0),
                 IntStream.of(gradeColumn));
     return columns.boxed().toList();
   }
@@ -230,10 +176,7 @@ public record Worksheet(
         isFromMoodle()
             ? header.subList(
                 commentColumn() < 0 ? header.size() : commentColumn() + 1, header.size())
-            : header.stream()
-                .filter(
-                    name -> !CANVAS_COLUMNS.contains(name) && !ASSIGNMENT.matcher(name).matches())
-                .toList();
+            : header.stream().filter(name -> !CanvasLayout.isExported(name)).toList();
     return candidates.stream().filter(name -> !RosterColumn.isKnownHeader(name)).toList();
   }
 
@@ -326,27 +269,24 @@ public record Worksheet(
   /** Canvas gives the maximums in an extra row, labelled "Points Possible". */
   private String canvasMaximumCell() {
     return table.rows().stream()
-        .filter(Worksheet::hasMaximums)
+        .filter(CanvasLayout::hasMaximums)
         .map(row -> row.cells().get(gradeColumn))
         .findFirst()
         .orElse("");
-  }
-
-  private static boolean hasMaximums(Row row) {
-    return RosterColumn.normalize(row.cells().toString()).contains("pointspossible");
   }
 
   /** True for Canvas's rows with the maximums and the posting policies, which name no student. */
   public boolean describesColumns(Row row) {
     return !isFromMoodle()
         && id(row).isEmpty()
-        && (hasMaximums(row)
-            || CANVAS_COLUMNS.stream().allMatch(column -> table.cell(row, column).isEmpty()));
+        && (CanvasLayout.hasMaximums(row)
+            || CanvasLayout.STUDENT_COLUMNS.stream()
+                .allMatch(column -> table.cell(row, column).isEmpty()));
   }
 
   /** The students of a Moodle worksheet with their groups, but without dates. */
   public List<RosterEntry> peopleWithGroups() {
-    return withGroups(people());
+    return new WorksheetStudents(this).withGroups(people());
   }
 
   /** The id of a row's student; empty if the row is not a student's. */
@@ -359,10 +299,14 @@ public record Worksheet(
 
   /** The worksheet's students, for callers that need only their names and ids. */
   public List<Student> people() {
-    // Skip Moodle's dates, which are slow to read.
-    return isFromMoodle()
-        ? table.rows().stream().map(this::moodleStudent).toList()
-        : canvasStudents(CourseZone.MACHINE_DEFAULT).stream().map(RosterEntry::student).toList();
+    WorksheetStudents students = new WorksheetStudents(this);
+    return switch (platform) {
+      case MOODLE -> students.moodleStudents();
+      case CANVAS ->
+          students.canvasStudents(CourseZone.MACHINE_DEFAULT).stream()
+              .map(RosterEntry::student)
+              .toList();
+    };
   }
 
   /**
@@ -371,105 +315,11 @@ public record Worksheet(
    * @param zone the zone of times that are written without one
    */
   public List<RosterEntry> rosterEntries(CourseZone zone) {
-    return isFromMoodle()
-        ? withGroups(new MoodleTimes(table, gradeColumn).addDates(people(), zone))
-        : canvasStudents(zone);
-  }
-
-  private List<RosterEntry> canvasStudents(CourseZone zone) {
-    List<RosterEntry> students = new ArrayList<>();
-    for (Row row : table.rows()) {
-      String location = table.location(row) + ": ";
-      if (!Roster.requireUnrounded(table.cell(row, "ID"), location).isEmpty()
-          && !id(row).isEmpty()
-          && !table.cell(row, "Student").equals(CANVAS_TEST_STUDENT)) {
-        students.add(canvasStudent(row, location, zone));
-      }
-    }
-    return students;
-  }
-
-  private List<RosterEntry> withGroups(List<Student> students) {
-    List<RosterEntry> entries = new ArrayList<>();
-    for (Row row : table.rows()) {
-      List<String> groups = candidateCells(row, RosterColumn.GROUP, MOODLE_GROUP_INDEX);
-      entries.add(new RosterEntry(students.get(entries.size()), groups));
-    }
-    return entries;
-  }
-
-  /** False for anonymous marking, where the status or the email takes the position of the name. */
-  private boolean hasMoodleNames() {
-    if (RosterColumn.NAME.indexIn(table.header()) >= 0) {
-      return true;
-    }
-    return gradeColumn > MOODLE_NAME_INDEX + 1
-        && !table.header().get(MOODLE_NAME_INDEX).equalsIgnoreCase("Status")
-        && RosterColumn.EMAIL.indexIn(table.header()) != MOODLE_NAME_INDEX;
-  }
-
-  private Student moodleStudent(Row row) {
-    boolean hasNames = hasMoodleNames();
-    String name =
-        hasNames
-            ? candidateCells(row, RosterColumn.NAME, MOODLE_NAME_INDEX).getFirst().strip()
-            : "";
-    // Search after the name, which may contain "@" too.
-    int firstEmailIndex = hasNames ? MOODLE_EMAIL_INDEX : MOODLE_NAME_INDEX;
-    String email =
-        candidateCells(row, RosterColumn.EMAIL, firstEmailIndex).stream()
-            .filter(cell -> cell.contains("@"))
-            .findFirst()
-            .orElse("");
-    return Student.undated(
-            /* submission= */ "",
-            name,
-            email.strip(),
-            id(row),
-            /* sisId= */ "",
-            /* login= */ "",
-            /* section= */ "")
-        .withDetails(null, null, lateDays(row), /* replyPrefix= */ "", DateNotes.NONE);
-  }
-
-  /**
-   * The cells that may hold a column's value. That is a single cell if the column's header is
-   * recognized. Otherwise, as in most of Moodle's languages, it is every cell from the column's
-   * first possible position up to the grade.
-   */
-  private List<String> candidateCells(Row row, RosterColumn column, int firstPossibleIndex) {
-    int namedIndex = column.indexIn(table.header());
-    return namedIndex < 0
-        ? row.cells().subList(Math.min(firstPossibleIndex, gradeColumn), gradeColumn)
-        : List.of(row.cells().get(namedIndex));
-  }
-
-  private RosterEntry canvasStudent(Row row, String location, CourseZone zone) {
-    // The column "Student" has "Doe, Jane", which becomes "Jane Doe".
-    String name =
-        table.header().contains("LastName")
-            ? table.cell(row, "FirstName") + " " + table.cell(row, "LastName")
-            : table.cell(row, "Student").replaceFirst("^([^,]+), (.+)$", "$2 $1");
-    String sisId = Roster.parseId(table.cell(row, "SIS User ID"), location);
-    String login = table.cell(row, "SIS Login ID");
-    String section = table.cell(row, "Section");
-    Instant submitted =
-        RosterFile.parseTime(addedCell(row, RosterColumn.SUBMITTED), location + "submitted", zone);
-    Instant due = RosterFile.parseTime(addedCell(row, RosterColumn.DUE), location + "due", zone);
-    return new RosterEntry(
-        Student.undated(/* submission= */ "", name, /* email= */ "", id(row), sisId, login, section)
-            .withDetails(submitted, due, lateDays(row), /* replyPrefix= */ "", DateNotes.NONE),
-        /* groups= */ List.of());
-  }
-
-  private @Nullable Integer lateDays(Row row) {
-    return RosterFile.parseLateDays(
-        addedCell(row, RosterColumn.LATE_DAYS), table.location(row) + ": ");
-  }
-
-  /** The cell in a roster column that the staff may have added to the platform's table. */
-  private String addedCell(Row row, RosterColumn column) {
-    int index = column.indexIn(table.header());
-    return index < 0 ? "" : row.cells().get(index).strip();
+    WorksheetStudents students = new WorksheetStudents(this);
+    return switch (platform) {
+      case MOODLE ->
+          students.withGroups(new MoodleTimes(table, gradeColumn).addDates(people(), zone));
+      case CANVAS -> students.canvasStudents(zone);
+    };
   }
 }

@@ -82,7 +82,7 @@ public final class WrittenGrades {
     // A table that wasn't made from Canvas's export has no number in its column.
     grades.addAll(
         saved.replaceable.getOrDefault(
-            Worksheet.title(sheet.gradeColumnName()) + " " + id, Set.of()));
+            CanvasLayout.title(sheet.gradeColumnName()) + " " + id, Set.of()));
     return grades;
   }
 
