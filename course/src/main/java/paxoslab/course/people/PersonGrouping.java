@@ -101,6 +101,14 @@ final class PersonGrouping {
    */
   private record ScopedIdentifier(boolean isFromRoster, Identifier identifier) {}
 
+  /** Something that several mentions may share, and that suggests that they are one person. */
+  private sealed interface MatchKey {}
+
+  private record IdentifierKey(Identifier identifier) implements MatchKey {}
+
+  /** A submission's name, which serves as an identifier for a mention that names no person. */
+  private record SubmissionKey(String foldedName) implements MatchKey {}
+
   private final List<PersonMention> mentions;
   private final int[] parent;
 
@@ -132,17 +140,11 @@ final class PersonGrouping {
       addTable(table++, tableMentions, ambiguous);
     }
 
-    Map<Object, List<Integer>> byIdentifier = mentionsByIdentifier(ambiguous);
+    Map<MatchKey, List<Integer>> byIdentifier = mentionsByIdentifier(ambiguous);
     joinByIdentifiers(byIdentifier, Similarity.SAME);
-    for (Question answer : answers) {
-      if (Boolean.TRUE.equals(answer.isSame)) {
-        join(answer.first, answer.second);
-      }
-    }
+    joinConfirmedByStaff();
     // Match without student ids first: tables are likelier to swap people's ids than their emails.
-    Map<Object, List<Integer>> withoutIds = new LinkedHashMap<>(byIdentifier);
-    withoutIds.keySet().removeIf(PersonGrouping::isStudentId);
-    joinByIdentifiers(withoutIds, Similarity.CHANGED);
+    joinByIdentifiers(withoutStudentIds(byIdentifier), Similarity.CHANGED);
     joinByIdentifiers(byIdentifier, Similarity.CHANGED);
     // People who share an identifier but were not joined are left for the staff to decide.
     forEachPair(byIdentifier, this::addPossibleMatch);
@@ -209,18 +211,16 @@ final class PersonGrouping {
     }
   }
 
-  /**
-   * Groups the mentions' indexes by identifier. A key is an {@link Identifier}, or else a {@code
-   * String}: a submission's name, which serves as one more identifier for a mention that names no
-   * person.
-   */
-  private Map<Object, List<Integer>> mentionsByIdentifier(Set<Identifier> ambiguous) {
-    Map<Object, List<Integer>> byIdentifier = new LinkedHashMap<>();
+  /** Groups the mentions' indexes by identifier. */
+  private Map<MatchKey, List<Integer>> mentionsByIdentifier(Set<Identifier> ambiguous) {
+    Map<MatchKey, List<Integer>> byIdentifier = new LinkedHashMap<>();
     for (int i = 0; i < parent.length; i++) {
       PersonMention mention = mentions.get(i);
       for (Identifier identifier : mention.identifiers()) {
         if (!ambiguous.contains(identifier)) {
-          byIdentifier.computeIfAbsent(identifier, _ -> new ArrayList<>()).add(i);
+          byIdentifier
+              .computeIfAbsent(new IdentifierKey(identifier), _ -> new ArrayList<>())
+              .add(i);
         }
       }
     }
@@ -229,16 +229,33 @@ final class PersonGrouping {
       PersonMention mention = mentions.get(i);
       if (mention.name().isEmpty() && !mention.submission().isEmpty()) {
         byIdentifier
-            .computeIfAbsent(RosterColumn.foldCase(mention.submission()), _ -> new ArrayList<>())
+            .computeIfAbsent(
+                new SubmissionKey(RosterColumn.foldCase(mention.submission())),
+                _ -> new ArrayList<>())
             .add(i);
       }
     }
     return byIdentifier;
   }
 
+  private static Map<MatchKey, List<Integer>> withoutStudentIds(
+      Map<MatchKey, List<Integer>> byIdentifier) {
+    Map<MatchKey, List<Integer>> others = new LinkedHashMap<>(byIdentifier);
+    others.keySet().removeIf(PersonGrouping::isStudentId);
+    return others;
+  }
+
+  private void joinConfirmedByStaff() {
+    for (Question answer : answers) {
+      if (Boolean.TRUE.equals(answer.isSame)) {
+        join(answer.first, answer.second);
+      }
+    }
+  }
+
   /** Joins people who share an identifier and whose other fields match well enough. */
   private void joinByIdentifiers(
-      Map<Object, List<Integer>> byIdentifier, Similarity worstAccepted) {
+      Map<MatchKey, List<Integer>> byIdentifier, Similarity worstAccepted) {
     int countBefore;
     do {
       // Repeat, because a join may explain another difference: a new email, and later a new name.
@@ -260,8 +277,8 @@ final class PersonGrouping {
 
   /** Visits the pairs of different people who share an identifier. The visitor may join them. */
   private void forEachPair(
-      Map<Object, List<Integer>> byIdentifier, BiConsumer<Integer, Integer> visitor) {
-    for (Map.Entry<Object, List<Integer>> entry : byIdentifier.entrySet()) {
+      Map<MatchKey, List<Integer>> byIdentifier, BiConsumer<Integer, Integer> visitor) {
+    for (Map.Entry<MatchKey, List<Integer>> entry : byIdentifier.entrySet()) {
       List<Integer> owners = entry.getValue().stream().map(this::personOf).distinct().toList();
       for (int i = 1; i < owners.size(); i++) {
         for (int earlier : owners.subList(0, i)) {
@@ -278,8 +295,8 @@ final class PersonGrouping {
     }
   }
 
-  private static boolean isStudentId(Object key) {
-    return key instanceof Identifier identifier && identifier.kind() == Kind.ID;
+  private static boolean isStudentId(MatchKey key) {
+    return key instanceof IdentifierKey(Identifier identifier) && identifier.kind() == Kind.ID;
   }
 
   /**
