@@ -91,10 +91,10 @@ final class StepMarks extends DiagramPainter {
   /** A label and its shorter forms. A duplicate says so until a caption does. */
   private List<String> texts(Arrow arrow, boolean current) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
-    String firstWord = Brief.fit(label.name().split("[ :,(]", 2)[0], MIN_LABEL_CHARS);
+    String word = Brief.fit(label.word(), MIN_LABEL_CHARS);
     return arrow.copy() && !current
         ? List.of("duplicate: " + plan.label(arrow))
-        : List.of(plan.label(arrow), label.brief(), label.name(), firstWord);
+        : List.of(plan.label(arrow), label.brief(), label.name(), word);
   }
 
   private Route route(Arrow arrow) {

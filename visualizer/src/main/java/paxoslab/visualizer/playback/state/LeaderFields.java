@@ -39,13 +39,19 @@ final class LeaderFields {
    * The fields through which a record names the leader.
    *
    * @param leaderField the field with the leader's name; "" if the sender is the leader
+   * @param office the title without the epoch's name, such as {@code primary}
    * @param title the title, such as {@code primary of view}
    * @param verb {@code "is "} if that precedes the title, else ""
    * @param epochName the name of the epoch: {@code view} or {@code term}
    * @param epochField the field with the epoch's number
    */
   private record LeaderTemplate(
-      String leaderField, String title, String verb, String epochName, String epochField) {
+      String leaderField,
+      String office,
+      String title,
+      String verb,
+      String epochName,
+      String epochField) {
     @Nullable Value leader(Value.Struct record, String sender) {
       return leaderField.isEmpty()
           ? new Value.Text(sender)
@@ -53,7 +59,7 @@ final class LeaderFields {
     }
 
     Role leaderRole(int epoch) {
-      return new Role(title + " " + epoch, verb + title + " " + epoch, epochName, epoch);
+      return new Role(office, title + " " + epoch, verb + title + " " + epoch, epochName, epoch);
     }
   }
 
@@ -117,8 +123,11 @@ final class LeaderFields {
     String verb =
         declaration.substring(
             leaderField.isEmpty() ? 0 : parts.end(1) + "} ".length(), parts.start(2));
+    String title = parts.group(2);
+    String epochName = parts.group(3);
+    String office = title.replaceFirst("( of)? " + epochName + "$", "");
     return Optional.of(
-        new LeaderTemplate(leaderField, parts.group(2), verb, parts.group(3), parts.group(4)));
+        new LeaderTemplate(leaderField, office, title, verb, epochName, parts.group(4)));
   }
 
   /** A server's role after it sends or receives a message. The highest view or term wins. */
@@ -165,13 +174,13 @@ final class LeaderFields {
 
   private static Optional<LeaderTemplate> guess(String type, Value.Struct record) {
     String leaderField = "";
-    String leaderTitle = "";
+    String office = "";
     String epochField = "";
     for (Value.Field field : record.fields()) {
       Matcher leader = LEADER_FIELD.matcher(field.name());
       if (leader.matches() && field.value() instanceof Value.Text) {
         leaderField = field.name();
-        leaderTitle = leader.group(1);
+        office = leader.group(1);
       } else if (epochField.isEmpty() && EPOCH_FIELD.matcher(field.name()).matches()) {
         epochField = Records.intField(record, field.name()).isPresent() ? field.name() : "";
       }
@@ -182,6 +191,6 @@ final class LeaderFields {
         ? Optional.empty()
         : Optional.of(
             new LeaderTemplate(
-                leaderField, leaderTitle + " of " + epochName, "is ", epochName, epochField));
+                leaderField, office, office + " of " + epochName, "is ", epochName, epochField));
   }
 }

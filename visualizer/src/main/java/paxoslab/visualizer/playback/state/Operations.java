@@ -104,6 +104,7 @@ public final class Operations {
         sends.stream()
             .filter(send -> RequestedOperation.id(Messages.body(send.msg())).isPresent())
             .toList();
+    Optional<String> declaredLabel = declaredLabel(sendsWithId);
     TimelineOperation operation =
         new TimelineOperation(
             call.peer(),
@@ -114,7 +115,10 @@ public final class Operations {
             /* read= */ result == null ? "" : stringValue(result.value()),
             call.id(),
             result == null ? -1 : result.id(),
-            /* label= */ timeline.isPaxos() ? "" : operationLabel(call, sendsWithId, objects));
+            /* label= */ timeline.isPaxos()
+                ? ""
+                : withBareObjects(declaredLabel.orElseGet(() -> StoreText.call(call)), objects),
+            /* verb= */ declaredLabel.flatMap(Operations::calledName).orElse(call.op()));
     all.add(operation);
     for (Send send : sendsWithId) {
       RequestedOperation requested =
@@ -138,15 +142,26 @@ public final class Operations {
     return timeline.lab().map(lab -> lab.objects(call.op(), arguments)).orElse(List.of(key));
   }
 
-  /**
-   * The label of an operation in a lab other than Paxos, with the quotes around object names
-   * removed.
-   */
-  private static String operationLabel(Invoke call, List<Send> requests, List<String> objects) {
-    Object first = requests.isEmpty() ? null : requests.getFirst().msg();
-    Optional<String> declaredLabel =
-        first instanceof LabRequest request ? RecordLabels.label(request.body()) : Optional.empty();
-    String label = declaredLabel.orElseGet(() -> StoreText.call(call));
+  /** The label that a lab other than Paxos declares for an operation's first request. */
+  private Optional<String> declaredLabel(List<Send> requests) {
+    return !timeline.isPaxos()
+            && !requests.isEmpty()
+            && requests.getFirst().msg() instanceof LabRequest request
+        ? RecordLabels.label(request.body())
+        : Optional.empty();
+  }
+
+  /** The name in a lab's label, if the lab has written the label as a call. */
+  private static Optional<String> calledName(String declaredLabel) {
+    int parenthesis = declaredLabel.indexOf('(');
+    return parenthesis < 0
+        ? Optional.empty()
+        : Optional.of(declaredLabel.substring(0, parenthesis));
+  }
+
+  /** Removes the quotes around the objects' names in an operation's label. */
+  private static String withBareObjects(String quotedLabel, List<String> objects) {
+    String label = quotedLabel;
     for (String object : objects) {
       // If the first argument is already the unquoted name, as in put(k, "k"), a quoted match is
       // the written value.

@@ -10,7 +10,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
@@ -60,16 +59,18 @@ public final class Roles {
   /**
    * The role that a server believes it has.
    *
+   * @param office the title without its epoch, such as {@code primary}; "" unless the server leads
    * @param leaderTitle the title, such as {@code primary of view 3}; "" unless the server leads
    * @param predicate the text that follows the server's name, such as {@code is primary of view 3}
    * @param epochName the lab's word for an epoch, such as {@code view} or {@code term}
    * @param epoch the server's current epoch, or -1 if it is unknown
    */
-  public record Role(String leaderTitle, String predicate, String epochName, int epoch) {
+  public record Role(
+      String office, String leaderTitle, String predicate, String epochName, int epoch) {
     static final Role NONE = follower("", -1);
 
     static Role follower(String epochName, int epoch) {
-      return new Role("", "", epochName, epoch);
+      return new Role("", "", "", epochName, epoch);
     }
 
     /** The role as a sentence about the server. */
@@ -308,9 +309,7 @@ public final class Roles {
   public String title(int index, int lane) {
     Role role = at(index, lane);
     if (role.leads()) {
-      // "primary of view 3" becomes "primary".
-      return role.leaderTitle()
-          .replaceFirst("( of)? " + Pattern.quote(role.epochName() + " " + role.epoch()) + "$", "");
+      return role.office();
     }
     SecondaryRole secondary = secondaryRoles.at(index, lane);
     return secondary.epoch() == role.epoch() ? secondary.title() : "";

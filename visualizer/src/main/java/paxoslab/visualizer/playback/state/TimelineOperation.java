@@ -18,6 +18,8 @@ import paxoslab.wire.Brief;
  * @param call the event at which it was invoked
  * @param result the event at which it completed, or -1 if the run ended first
  * @param label the label of an operation in a lab other than Paxos, such as {@code add(5)}; else ""
+ * @param verb the name in the operation's label. It may differ from {@code op}: a lab may label
+ *     {@code deposit(0)} as a read
  */
 public record TimelineOperation(
     int client,
@@ -28,7 +30,8 @@ public record TimelineOperation(
     String read,
     int call,
     int result,
-    String label) {
+    String label,
+    String verb) {
   public boolean isPending() {
     return result < 0;
   }
@@ -46,20 +49,13 @@ public record TimelineOperation(
 
   /** A copy with a different kind of write or a different written value. */
   TimelineOperation withWrite(String kind, String text) {
-    return new TimelineOperation(client, kind, key, objects, text, read, call, result, label);
+    return new TimelineOperation(
+        client, kind, key, objects, text, read, call, result, label, label.isEmpty() ? kind : verb);
   }
 
   /** The value that a put or an append leaves at its key. */
   String applyTo(String before) {
     return (op.equals("put") ? "" : before) + written;
-  }
-
-  /**
-   * The name in the operation's label. It may differ from {@code op}: a lab may label {@code
-   * deposit(0)} as a read.
-   */
-  public String verb() {
-    return label.contains("(") ? label.substring(0, label.indexOf('(')) : op;
   }
 
   /** A label such as {@code append(k, "a")}, with strings cut after {@code limit} characters. */

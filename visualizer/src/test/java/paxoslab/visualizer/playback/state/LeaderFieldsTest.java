@@ -19,7 +19,7 @@ class LeaderFieldsTest {
     Field primary = new Field("primary", new Value.Text("b1"));
     Value.Struct view = new Value.Struct("View", List.of(NUMBER, primary));
     assertThat(role("b1", view))
-        .isEqualTo(new Role("primary of view 3", "is primary of view 3", "view", 3));
+        .isEqualTo(new Role("primary", "primary of view 3", "is primary of view 3", "view", 3));
     assertThat(role("b2", view)).isEqualTo(Role.follower("view", 3));
   }
 
