@@ -204,7 +204,7 @@ public final class Branch {
     List<Integer> withoutResults =
         all.stream().filter(i -> !(timeline.event(i) instanceof TraceEvent.Result)).toList();
     List<Integer> milestones = withoutResults.isEmpty() ? all : withoutResults;
-    Set<Integer> proof = Evidence.of(timeline).numbers().keySet();
+    Set<Integer> proof = Evidence.of(timeline).events();
     return EventSelection.of(timeline).withCausesAndReplies(proof.isEmpty() ? milestones : proof);
   }
 

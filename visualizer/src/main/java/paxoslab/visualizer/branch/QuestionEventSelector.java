@@ -77,7 +77,7 @@ final class QuestionEventSelector {
     BitSet kept = EventSelection.of(run).minimalFor(numbered);
     events.addMessages(kept, events::isTarget);
     if (!run.isPaxos()) {
-      BitSet causes = EventSelection.of(run).focusedOn(Evidence.of(run).numbers().keySet());
+      BitSet causes = EventSelection.of(run).focusedOn(Evidence.of(run).events());
       kept.or(EventSelection.of(run).proofSteps().orElse(causes));
     }
     return kept;

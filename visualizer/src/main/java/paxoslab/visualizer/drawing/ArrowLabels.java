@@ -178,7 +178,7 @@ final class ArrowLabels extends DiagramPainter {
    * out, because the lanes already show it.
    */
   private List<Value.Field> provingFields(Arrow arrow) {
-    boolean isInProof = plan.isWordedProof() || plan.proof().numbers().containsKey(arrow.end());
+    boolean isInProof = plan.isWordedProof() || plan.proof().events().contains(arrow.end());
     if (!isInProof) {
       return List.of();
     }

@@ -80,7 +80,7 @@ final class BallotArrows extends DiagramPainter {
     }
     List<Arrow> candidates = candidates();
     Set<Arrow> current = new LinkedHashSet<>();
-    boolean numbered = !(content instanceof Content.Run) && plan.evidence().containsValue(1);
+    boolean numbered = !(content instanceof Content.Run) && plan.numbers().containsValue(1);
     for (int index : new TreeSet<>(content instanceof Content.Run ? Set.of() : plan.topic())) {
       current.addAll(
           numbered ? ballots.messagesAt(index, candidates) : ballots.phaseAt(index, candidates));

@@ -54,7 +54,7 @@ final class EventMarks extends DiagramPainter {
 
   EventMarks(Plan plan) {
     super(plan);
-    this.evidence = plan.evidence().keySet();
+    this.evidence = plan.evidence();
     this.playhead = plan.playhead();
   }
 

@@ -312,7 +312,7 @@ final class OperationMarks extends DiagramPainter {
    */
   private double endClearOfDiscs(TimelineOperation operation, double limit, double textWidth) {
     List<Integer> discsFromRight =
-        plan.evidence().keySet().stream()
+        plan.evidence().stream()
             .filter(index -> index > timeline.lastOfStep(operation.call()))
             .filter(index -> timeline.lane(index) == operation.client())
             .filter(plan::hasDisc)

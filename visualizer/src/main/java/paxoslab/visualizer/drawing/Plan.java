@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -239,7 +240,7 @@ record Plan(
     boolean later =
         (arrow.start() > present || (content instanceof Content.Excerpt && arrow.end() > present))
             && !hidesFuture()
-            && proof.numbers().getOrDefault(arrow.start(), 0) > 0;
+            && proof.numbers().containsKey(arrow.start());
     boolean matters = now || later || isCitedWhenSent(arrow);
     return isKept(arrow.start()) && (matters || arrow.end() < 0 || isKept(arrow.end()));
   }
@@ -374,7 +375,7 @@ record Plan(
   Set<Integer> topic() {
     List<Integer> marks = content.marks();
     return marks == null
-        ? proof.numbers().keySet()
+        ? proof.events()
         : marks.stream().filter(index -> !isHidden(index)).collect(Collectors.toSet());
   }
 
@@ -446,7 +447,7 @@ record Plan(
         && broken >= 0
         && Acceptors.of(timeline).instance(broken) < 0) {
       // The run's latest instance may have nothing to do with the violation.
-      return evidence().keySet().stream()
+      return evidence().stream()
           .sorted()
           .mapToInt(Acceptors.of(timeline)::instance)
           .filter(instance -> instance >= 0)
@@ -478,8 +479,17 @@ record Plan(
     return all.stream().filter(finding -> !isHidden(timeline.eventOf(finding))).toList();
   }
 
-  /** The events that prove the finding in focus, by index, each with its number from 1. */
-  Map<Integer, Integer> evidence() {
+  /** The events that prove the finding in focus. */
+  Set<Integer> evidence() {
+    if (content instanceof Content.Replay step) {
+      return step.numbers().keySet();
+    }
+    List<Integer> marks = content.marks();
+    return marks == null || content.asks() ? proof.events() : new LinkedHashSet<>(marks);
+  }
+
+  /** The numbers, from 1, of those events of the {@link #evidence} that have one. */
+  Map<Integer, Integer> numbers() {
     if (content instanceof Content.Replay step) {
       return step.numbers();
     }
@@ -487,10 +497,11 @@ record Plan(
     List<Integer> marks = content.marks();
     if (marks == null || content.asks()) {
       return proof.numbers();
+    } else if (content instanceof Content.Lecture lecture && !lecture.numbered()) {
+      return Map.of();
     }
-    boolean numbered = !(content instanceof Content.Lecture lecture) || lecture.numbered();
     Map<Integer, Integer> numbers = new LinkedHashMap<>();
-    marks.forEach(index -> numbers.put(index, numbered ? numbers.size() + 1 : 0));
+    marks.forEach(index -> numbers.put(index, numbers.size() + 1));
     return numbers;
   }
 
@@ -574,13 +585,12 @@ record Plan(
 
   /** True if the step of an event has a disc with a number. */
   boolean hasDisc(int index) {
-    return evidence().entrySet().stream()
-        .anyMatch(e -> e.getValue() > 0 && isWith(index, e.getKey()));
+    return numbers().keySet().stream().anyMatch(numbered -> isWith(index, numbered));
   }
 
   /** True if the step of an event is evidence. */
   boolean isNumbered(int index) {
-    return evidence().keySet().stream().anyMatch(numbered -> isWith(index, numbered));
+    return evidence().stream().anyMatch(numbered -> isWith(index, numbered));
   }
 
   /** The labels at the number of an event's step. */

@@ -154,7 +154,7 @@ final class ShardValueMarks extends DiagramPainter {
   private Box stretchBetweenDiscs(ValuePeriod period, double y, Font font, double neededWidth) {
     double radius = sketch.px(DiagramSizes.DISC_RADIUS);
     DoubleStream discs =
-        plan.evidence().keySet().stream()
+        plan.evidence().stream()
             .filter(index ->
                 plan.hasDisc(index)
                     && timeline.lane(index) >= 0

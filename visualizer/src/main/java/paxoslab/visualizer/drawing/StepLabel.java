@@ -52,10 +52,10 @@ record StepLabel(Kind kind, String text) {
     TraceEvent event = timeline.event(index);
     // In a Paxos run, a call already has a label beside its symbol.
     boolean isPaxosCall = event instanceof TraceEvent.PeerCall;
-    boolean numbered = plan.evidence().containsKey(index);
+    boolean numbered = plan.evidence().contains(index);
     // A proof keeps its usual labels in a comparison, unless it can show two chosen values instead.
     boolean provesFailure =
-        plan.proof().numbers().containsKey(index) && timeline.trace().failure().isPresent();
+        plan.proof().events().contains(index) && timeline.trace().failure().isPresent();
     if (plan.isOutcome() && numbered && (!provesFailure || Milestone.choosesTwice(timeline))) {
       return inComparison(index, plan);
     }

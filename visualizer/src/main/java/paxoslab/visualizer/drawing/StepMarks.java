@@ -106,7 +106,7 @@ final class StepMarks extends DiagramPainter {
           route.fromEdge(
               view, edgeDistance(arrow) * (timeline.isClient(arrow.from()) ? nearness : 1));
     }
-    for (int index : plan.evidence().keySet()) {
+    for (int index : plan.evidence()) {
       if (plan.hasDisc(index) && plan.lane(index) == arrow.to()) {
         route = route.endingBefore(view.at(index, arrow.to()), sketch.px(DiagramSizes.DISC_RADIUS));
       }

@@ -347,7 +347,7 @@ final class ViewportChooser {
   Content thumbnail(boolean labelled) {
     LectureStops stops = LectureStops.of(timeline);
     if (stops.notes().isEmpty()) {
-      Set<Integer> proof = Evidence.of(timeline).numbers().keySet();
+      Set<Integer> proof = Evidence.of(timeline).events();
       EventSelection selection = EventSelection.of(timeline);
       return new Content.Lecture(
           proof.isEmpty() ? selection.forWholeRun() : selection.minimalFor(proof),

@@ -137,7 +137,7 @@ record StepCaptions(Timeline run) {
     Votes votes = Votes.of(run);
     for (ProofPoint point : step.evidence()) {
       Vote vote = votes.at(point.index());
-      for (int cited : Evidence.of(run).numbers().keySet()) {
+      for (int cited : Evidence.of(run).events()) {
         Vote waiting = votes.at(cited);
         if (vote != null
             && waiting != null

@@ -255,7 +255,7 @@ final class StepPages implements Pages {
     return new Content.Replay(
         axes.get(
             List.of(placed, gaps),
-            () -> PageAxis.layOut(placed, Evidence.of(run).numbers().keySet(), gaps, run)),
+            () -> PageAxis.layOut(placed, Evidence.of(run).events(), gaps, run)),
         GroupReplay.lanes(lanes(page.and(current)), page.and(current), run),
         firstEvent,
         gaps.stream().filter(gap -> gap.after() <= index).toList(),

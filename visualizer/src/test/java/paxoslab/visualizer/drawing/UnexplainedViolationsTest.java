@@ -51,6 +51,7 @@ class UnexplainedViolationsTest {
     Evidence proof = Evidence.of(new Timeline(b.build()));
 
     assertThat(proof.captions().values()).singleElement().asString().contains("status(0)");
+    assertThat(proof.reason()).isEmpty();
   }
 
   @Test

@@ -146,7 +146,8 @@ public final class Decisions {
       end = run.eventOf(finding);
       all.merge(HEADLINE, Evidence.of(finding, run).verdict(), String::concat);
       all.put(name + " proof", end + " " + selection.forViolation(finding));
-      all.put(name + " cards", new TreeMap<>(Evidence.of(finding, run).numbers()).toString());
+      Evidence proof = Evidence.of(finding, run);
+      all.put(name + " cards", proof.events() + " " + new TreeMap<>(proof.numbers()));
       all.put(name + " line", finding.line() + " at " + new EventLines(run).blamedEvent(finding));
     }
     // With a constant width, words of another length can't move anything.

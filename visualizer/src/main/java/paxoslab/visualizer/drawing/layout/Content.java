@@ -28,7 +28,7 @@ public sealed interface Content {
         violation != null
             && (run.eventOf(violation) == index
                 || violation.at() == index
-                || Evidence.of(violation, run).numbers().getOrDefault(index, 0) > 0);
+                || Evidence.of(violation, run).numbers().containsKey(index));
     return isPartOfProof ? Run.PROOF : Run.WHOLE;
   }
 

@@ -37,7 +37,7 @@ public final class NamedPositions {
       positions.addAll(ofEvents(run, index, step.current().events().stream().boxed().toList()));
     }
     if (violation != null) {
-      List<Integer> proof = new ArrayList<>(Evidence.of(violation, run).numbers().keySet());
+      List<Integer> proof = new ArrayList<>(Evidence.of(violation, run).events());
       violation.evidence().stream()
           .filter(event -> run.has(event) && run.event(event) instanceof TraceEvent.Result)
           .forEach(proof::add);

@@ -3,7 +3,6 @@ package paxoslab.visualizer.playback.narration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
@@ -59,10 +58,9 @@ public sealed interface ProofPoint {
   /** The steps of a violation, followed by its reasons. */
   static List<ProofPoint> listFor(Finding finding, Timeline timeline) {
     List<ProofPoint> points = new ArrayList<>(stepsOf(finding, timeline));
-    Map<Integer, String> captions = Evidence.of(finding, timeline).captions();
-    if (captions.containsKey(0)) {
-      points.add(new Reason(timeline.eventOf(finding), captions.get(0)));
-    }
+    Evidence.of(finding, timeline)
+        .reason()
+        .ifPresent(reason -> points.add(new Reason(timeline.eventOf(finding), reason)));
     // Without this, a student takes the end of the diagram for the end of the run.
     if (timeline.cached(TruncatedTrace.class, () -> TruncatedTrace.isTruncated(timeline.trace()))) {
       String format = "The trace is full after %,d events, so the diagram ends there";

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import paxoslab.trace.Finding;
@@ -156,8 +155,7 @@ record LabRelevance(Timeline timeline) implements Relevance {
       shown.set(Math.min(move.arrives(), timeline.size() - 1));
     }
     for (Finding finding : timeline.trace().findings()) {
-      Map<Integer, Integer> numbers = Evidence.of(finding, timeline).numbers();
-      numbers.forEach((index, number) -> shown.set(index, shown.get(index) || number > 0));
+      Evidence.of(finding, timeline).numbers().keySet().forEach(shown::set);
       history.rejections(finding).forEach(shown::set);
     }
     return shown;

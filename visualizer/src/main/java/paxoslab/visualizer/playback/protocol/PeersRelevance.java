@@ -15,8 +15,7 @@ record PeersRelevance(Timeline timeline) implements Relevance {
   /** True for three or more steps of one acceptor, which are enough to show its bug. */
   @Override
   public boolean isSelfContained(Evidence proof) {
-    boolean isOnOnePeer =
-        proof.numbers().keySet().stream().map(timeline::lane).distinct().count() == 1;
+    boolean isOnOnePeer = proof.events().stream().map(timeline::lane).distinct().count() == 1;
     return isOnOnePeer && proof.steps().size() > 2;
   }
 

@@ -52,7 +52,7 @@ public record BallotEvents(Timeline run) {
     if (run.peerLanes().size() <= MAX_LANES) {
       return List.of();
     }
-    Set<Integer> evidence = Evidence.of(run).numbers().keySet();
+    Set<Integer> evidence = Evidence.of(run).events();
     Set<Integer> needed =
         events.stream()
             .filter(index -> run.event(index) instanceof TraceEvent.Send)

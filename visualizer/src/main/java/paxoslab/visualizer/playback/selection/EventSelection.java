@@ -83,7 +83,7 @@ public final class EventSelection {
     // These events have a label in the diagram, so they stay even if Paxos's messages are hidden.
     BitSet captioned = (BitSet) decisions.clone();
     for (Finding finding : timeline.trace().findings()) {
-      Evidence.of(finding, timeline).numbers().keySet().forEach(captioned::set);
+      Evidence.of(finding, timeline).events().forEach(captioned::set);
     }
     this.causes = new DiagramCauses(timeline, relevance, relevance.proofMessages(captioned));
     BitSet shown = (BitSet) effects.clone();
@@ -120,7 +120,7 @@ public final class EventSelection {
 
   /** The evidence with its causes, in versions from the fullest to the shortest. */
   private List<BitSet> proofCandidates(Finding finding, Evidence evidence) {
-    Set<Integer> proof = evidence.numbers().keySet();
+    Set<Integer> proof = evidence.events();
     Optional<BitSet> stepByStep = ProofEvents.select(finding, timeline);
     if (stepByStep.isPresent()) {
       return List.of(stepByStep.get());

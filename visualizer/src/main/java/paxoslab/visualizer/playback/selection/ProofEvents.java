@@ -4,7 +4,6 @@ import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -52,15 +51,11 @@ final class ProofEvents {
     }
     int first = run.firstOfStep(steps.first());
     int last = run.lastOfStep(Math.max(steps.last(), run.eventOf(finding)));
-    // The map gives each evidence event the number of its captioned step, or 0 if it has no
-    // caption.
-    var captioned = proof.numbers().entrySet().stream().filter(event -> event.getValue() > 0);
-    BitSet kept = withMessages(captioned.map(Map.Entry::getKey).toList(), last, run);
+    BitSet kept = withMessages(List.copyOf(proof.numbers().keySet()), last, run);
     // Uncaptioned evidence, such as a reply that a leader counts, needs only its own message.
-    proof.numbers().keySet().stream().filter(i -> i >= first).forEach(kept::set);
+    proof.events().stream().filter(i -> i >= first).forEach(kept::set);
     kept.or(
-        run.arrows()
-            .events(arrow -> arrow.end() >= first && proof.numbers().containsKey(arrow.end())));
+        run.arrows().events(arrow -> arrow.end() >= first && proof.events().contains(arrow.end())));
     if (finding.kind() == Finding.Kind.REPEATED) {
       focusOnRepeatedDeliveries(kept, steps, finding.peer(), last, run);
     } else {
@@ -81,7 +76,7 @@ final class ProofEvents {
     kept.andNot(run.where(event -> omittedLanes.contains(event.peer())));
     steps.forEach(kept::set);
     // A candidate's term begins with its timeout.
-    var candidacies = proof.numbers().keySet().stream().filter(ServerTable.of(run)::asksForVote);
+    var candidacies = proof.events().stream().filter(ServerTable.of(run)::asksForVote);
     candidacies.map(i -> Origins.trigger(run, i)).filter(i -> i >= 0).forEach(kept::set);
     addPendingCalls(kept, last, run);
     return Optional.of(Origins.withCrashes(withRequests(kept, run), omittedLanes, run));
@@ -137,7 +132,7 @@ final class ProofEvents {
       return List.of();
     }
     Set<Integer> involved = new HashSet<>(facts.nodes());
-    for (int index : proof.numbers().keySet().stream().filter(kept::get).toList()) {
+    for (int index : proof.events().stream().filter(kept::get).toList()) {
       IntStream ends = IntStream.of(index, run.sent(index), run.matter().requestIndex(index));
       ends.filter(i -> i >= 0).map(run::lane).forEach(involved::add);
       boolean isLastEvent = index == kept.length() - 1;

@@ -55,7 +55,7 @@ final class ViolationDiagramEvents {
   ViolationDiagramEvents(Finding violation, Timeline run) {
     this.run = run;
     this.violation = violation;
-    this.evidence = Evidence.of(violation, run).numbers().keySet();
+    this.evidence = Evidence.of(violation, run).events();
     this.end = run.lastOfStep(evidence.stream().reduce(run.eventOf(violation), Math::max));
   }
 

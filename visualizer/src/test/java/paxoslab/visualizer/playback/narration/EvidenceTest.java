@@ -66,7 +66,9 @@ class EvidenceTest {
     Finding missed =
         new Finding(ViolatedRule.withId("lesson"), Severity.HARD, ANSWER, 1, text, List.of(), null);
     Trace failed = new Trace(run.header(), List.of(), run.events(), List.of(missed));
-    assertThat(evidence(new Timeline(failed)).numbers().values()).containsOnly(0);
+    Evidence proof = evidence(new Timeline(failed));
+    assertThat(proof.events()).isNotEmpty();
+    assertThat(proof.numbers()).isEmpty();
     assertThat(FindingCaptions.rule(missed, failed))
         .isEqualTo("Rule: Three promises. (required by the test)");
   }
@@ -85,7 +87,7 @@ class EvidenceTest {
             null);
     late = late.with(late.facts().withWaited(30_000_000));
     Trace failed = new Trace(run.header(), List.of(), run.events(), List.of(late));
-    assertThat(evidence(new Timeline(failed)).numbers().getOrDefault(ANSWER, 0)).isZero();
+    assertThat(evidence(new Timeline(failed)).numbers()).doesNotContainKey(ANSWER);
   }
 
   @Test
@@ -124,8 +126,9 @@ class EvidenceTest {
         new Finding(ViolatedRule.withId("progress"), Severity.BOUND, answered, 9, text, both, null);
     Evidence proof = Evidence.of(finding, new Timeline(trace));
     assertThat(proof.captions().get(1)).isEqualTo("c0 calls swap(a, b)");
-    assertThat(proof.captions().get(0)).endsWith("they may wait for each other");
-    assertThat(proof.numbers().values()).containsExactlyInAnyOrder(0, 1);
+    assertThat(proof.reason().orElseThrow()).endsWith("they may wait for each other");
+    assertThat(proof.events()).hasSize(2);
+    assertThat(proof.numbers().values()).containsExactly(1);
   }
 
   @Test

@@ -223,7 +223,7 @@ class EventSelectionTest {
 
   private static void assertLostReplyIsShown(Timeline run) {
     Arrow lost = run.arrows().stream().filter(Arrow::isLost).findFirst().orElseThrow();
-    Set<Integer> proof = Evidence.of(run.trace().findings().getFirst(), run).numbers().keySet();
+    Set<Integer> proof = Evidence.of(run.trace().findings().getFirst(), run).events();
     for (BitSet shown : List.of(selection(run).forWholeRun(), selection(run).focusedOn(proof))) {
       assertThat(run.arrows())
           .filteredOn(arrow -> arrow.to() == lost.from() || arrow.equals(lost))
