@@ -1,19 +1,14 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.api.AcceptArgs;
-import paxoslab.api.PrepareReply;
-import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Labels;
-import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.layout.BallotAxis;
 import paxoslab.visualizer.drawing.layout.Content;
@@ -21,27 +16,28 @@ import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Phase;
-import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
-import paxoslab.visualizer.playback.state.ReconstructedDisks;
-import paxoslab.visualizer.playback.state.ValueLabel;
 
 /**
- * Draws a box for each vote on its acceptor's lane. It frames those that have chosen a value, and
- * labels the values that proposers adopt and that the current promises report.
+ * Draws a box for each vote on its acceptor's lane. It frames those that have chosen a value.
+ * {@link VoteTails} and {@link ProposalLabels} add to the boxes.
  */
 final class VoteMarks extends DiagramPainter {
   static final String UNDONE = "lost in the crash";
   static final String FORGOTTEN = "forgotten";
-  private static final double TAIL_WIDTH = 4;
-  private static final double TAIL_OPACITY = 0.55;
-  private static final int MAX_TAIL_LEVELS = 3;
-  private static final int MAX_NAMES = 3;
 
   private static final double DIMMED_OPACITY = 0.3;
+
+  private enum Emphasis {
+    /** The vote is still to come, or the user has highlighted other events. */
+    DIMMED,
+    NORMAL,
+    /** The current step is about the vote. */
+    CURRENT
+  }
 
   private final Votes votes = Votes.of(timeline);
   private final Map<Vote, VoteBox> boxes = view.axis().boxes();
@@ -73,7 +69,7 @@ final class VoteMarks extends DiagramPainter {
   }
 
   /** True for a vote of an earlier page. */
-  private boolean isCarried(Vote vote) {
+  boolean isCarried(Vote vote) {
     return content instanceof Content.Replay page && vote.place() < page.firstEvent();
   }
 
@@ -82,7 +78,7 @@ final class VoteMarks extends DiagramPainter {
     return isCarried(vote) || plan.isVisible(content.asks() ? vote.index() : votes.castAt(vote));
   }
 
-  private VoteBox box(Vote vote) {
+  VoteBox box(Vote vote) {
     return Objects.requireNonNull(boxes.get(vote));
   }
 
@@ -111,44 +107,31 @@ final class VoteMarks extends DiagramPainter {
         .forEach(vote -> labels.reserve(framed(vote), plan.isReplay()));
     drawEarlierColumn();
     explainInstances();
+    VoteTails tails = new VoteTails(plan, this);
     for (Vote vote : visible) {
       boolean isAnswering =
           currentMessages.stream().anyMatch(reply -> reply.start() == vote.index());
-      drawTail(vote, visible, isAnswering || isCurrent(vote, currentMessages));
+      tails.draw(vote, visible, isAnswering || isCurrent(vote, currentMessages));
     }
-    Map<String, List<Vote>> promisesByReport = new LinkedHashMap<>();
+    List<Vote> currentVotes = new ArrayList<>();
     for (Vote vote : visible) {
-      boolean bright =
-          votes.castAt(vote) <= plan.present()
-              && (plan.isLit(vote.index()) || plan.isLit(vote.place()));
-      boolean current = bright && isCurrent(vote, currentMessages);
-      drawVote(vote, bright, current);
-      // On a page, the caption names the report that decides a proposer's value.
-      if (current
-          && !plan.isReplay()
-          && vote.kind() == Vote.Kind.REPLIED
-          && timeline.carries(vote.index()) instanceof PrepareReply promise
-          && timeline.bringsValue(vote.index())) {
-        promisesByReport
-            .computeIfAbsent(
-                valueAt(vote.index()) + " from ballot " + promise.na(), _ -> new ArrayList<>())
-            .add(vote);
+      Emphasis emphasis = emphasis(vote, currentMessages);
+      drawVote(vote, emphasis);
+      if (emphasis == Emphasis.CURRENT) {
+        currentVotes.add(vote);
       }
     }
-    promisesByReport.forEach(
-        (report, promises) -> labelReport(report, promises, promisesByReport.size() > 1));
-    plan.inSight()
-        .filter(index -> timeline.carries(index) instanceof AcceptArgs)
-        .map(Proposers.of(timeline)::firstAccept)
-        .distinct()
-        .filter(accept ->
-            plan.isInKeptStep(accept)
-                && view.shows(accept)
-                && Proposers.of(timeline).adopts(accept)
-                && (!plan.isReplay()
-                    || plan.isWith(accept, plan.present())
-                    || currentMessages.stream().anyMatch(sent -> sent.start() == accept)))
-        .forEach(accept -> curtain.drawIf(plan.isVisible(accept), () -> labelAdoption(accept)));
+    ProposalLabels proposals = new ProposalLabels(plan, this);
+    proposals.labelReports(currentVotes);
+    proposals.labelAdoptions(currentMessages);
+  }
+
+  private Emphasis emphasis(Vote vote, List<Arrow> currentMessages) {
+    boolean isLit = plan.isLit(vote.index()) || plan.isLit(vote.place());
+    if (!isLit || votes.castAt(vote) > plan.present()) {
+      return Emphasis.DIMMED;
+    }
+    return isCurrent(vote, currentMessages) ? Emphasis.CURRENT : Emphasis.NORMAL;
   }
 
   /** A diagram of one of several instances has to say which, unless a caption or the table does. */
@@ -223,31 +206,45 @@ final class VoteMarks extends DiagramPainter {
         .anyMatch(message -> message.start() == vote.index() || message.end() == vote.arrival());
   }
 
-  private void drawVote(Vote vote, boolean bright, boolean current) {
+  private void drawVote(Vote vote, Emphasis emphasis) {
     Box place = bounds(vote);
     explainBox(vote);
-    // The frame could give away the answer to a question.
-    if (bright
-        && !content.asks()
-        && !vote.isCopy()
-        && (vote.inferred() || vote.index() <= plan.atStep().present())
-        && votes.hasChosen(vote, plan.atStep().present())
-        && (!isCarried(vote) || showsWholeBallot(vote))) {
+    if (emphasis != Emphasis.DIMMED && hasFrame(vote)) {
       sketch.box(place.grown(4 * view.boxScale()), 3, theme.decided());
       explainFrame();
     }
-    box(vote).draw(sketch.upright(), sketch.place(place), current, bright ? 1 : DIMMED_OPACITY);
+    double opacity = emphasis == Emphasis.DIMMED ? DIMMED_OPACITY : 1;
+    box(vote).draw(sketch.upright(), sketch.place(place), emphasis == Emphasis.CURRENT, opacity);
     if (!vote.isCopy() && !vote.isUnknown()) {
       plan.boxes().put(vote, place);
     }
-    int undone = votes.undoneAt(vote);
-    if (undone >= 0 && plan.isVisible(undone)) {
+    if (isLostInVisibleCrash(vote)) {
       explain(vote, UNDONE);
-    } else if (!vote.granted()
-        && !vote.isCopy()
-        && vote.instance() < ForgettingTracker.of(timeline).min(vote.index(), vote.acceptor())) {
+    } else if (rejectsForgottenInstance(vote)) {
       explain(vote, FORGOTTEN);
     }
+  }
+
+  /** True if a vote is shown as one of those that have chosen the value by now. */
+  private boolean hasFrame(Vote vote) {
+    int now = plan.atStep().present();
+    // The frame could give away the answer to a question.
+    return !content.asks()
+        && !vote.isCopy()
+        && (vote.inferred() || vote.index() <= now)
+        && votes.hasChosen(vote, now)
+        && (!isCarried(vote) || showsWholeBallot(vote));
+  }
+
+  private boolean isLostInVisibleCrash(Vote vote) {
+    int crash = votes.undoneAt(vote);
+    return crash >= 0 && plan.isVisible(crash);
+  }
+
+  private boolean rejectsForgottenInstance(Vote vote) {
+    return !vote.granted()
+        && !vote.isCopy()
+        && vote.instance() < ForgettingTracker.of(timeline).min(vote.index(), vote.acceptor());
   }
 
   /** Once some have moved on, frames would suggest that only the others have chosen the value. */
@@ -323,70 +320,6 @@ final class VoteMarks extends DiagramPainter {
     }
   }
 
-  /** True if an acceptor replies later than it has handled the request. */
-  private boolean hasTail(Vote vote) {
-    return vote.kind() == Vote.Kind.REPLIED
-        && timeline.time(vote.index()) > timeline.time(vote.place());
-  }
-
-  /** A tail leads to the reply. It passes below the boxes of the votes in between. */
-  private void drawTail(Vote vote, List<Vote> visible, boolean current) {
-    boolean hasReplied = plan.isVisible(vote.index());
-    boolean isOver = plan.isReplay() && hasReplied && !current;
-    if (!hasTail(vote) || isOver || (isCarried(vote) && !view.shows(vote.index()))) {
-      return;
-    }
-    Point start = anchor(vote);
-    Point end =
-        new Point(
-            view.clamp(view.x(hasReplied ? vote.index() : plan.atStep().present())), start.y());
-    long passed =
-        visible.stream()
-            .filter(other -> other.acceptor() == vote.acceptor() && !other.isCopy())
-            .filter(other -> anchor(other).x() > start.x() && other.place() < vote.index())
-            .count();
-    int ink = theme.faint(box(vote).ink(theme), TAIL_OPACITY);
-    legend.fate(
-        ReconstructedDisks.of(timeline).areUsed() ? "disk sync" : "delay before the reply",
-        (page, at) -> page.box(Box.around(at, page.px(18), page.px(TAIL_WIDTH)), 0, ink));
-    if (passed == 0) {
-      sketch.line(start, new Point(Math.max(end.x(), start.x()), end.y()), TAIL_WIDTH, ink);
-      return;
-    }
-    double drop =
-        bounds(vote).height() / 2 + sketch.px(2 + TAIL_WIDTH * Math.min(passed, MAX_TAIL_LEVELS));
-    List<Point> path = new ArrayList<>(List.of(start, start.plus(0, drop), end.plus(0, drop)));
-    if (hasReplied) {
-      path.add(end);
-    }
-    sketch.add(new Mark.Path(path, sketch.px(TAIL_WIDTH / 2), SOLID, ink));
-    labels.passingArrow(path);
-  }
-
-  /**
-   * Promises that report the same proposal share a label. Among rival reports, it keeps the ballot.
-   */
-  private void labelReport(String report, List<Vote> promises, boolean hasRivals) {
-    Vote first = promises.getFirst();
-    List<String> names =
-        promises.stream().map(vote -> view.name(vote.acceptor())).distinct().sorted().toList();
-    String subject =
-        names.size() > MAX_NAMES ? names.size() + " acceptors" : Phrases.joinWithAnd(names);
-    String has = subject + (names.size() == 1 ? " has " : " have ");
-    Box place = bounds(first);
-    labels
-        .at(
-            anchor(first).plus(place.height() / 3, 0), // Other replies bend around the box.
-            (sketch.isDown() ? place.height() : place.width()) / 2,
-            LabelSide.BESIDE,
-            has + report,
-            plainFont(14),
-            theme.text(),
-            Labels.PASSING)
-        .orElse(hasRivals ? report : has + valueAt(first.index()));
-    labels.requireFrom(labels.size() - 1);
-  }
-
   /** The side of a box on which its own request and reply don't lie. */
   LabelSide freeSide(Vote vote) {
     int lane = vote.acceptor();
@@ -402,23 +335,5 @@ final class VoteMarks extends DiagramPainter {
             && Cut.after(vote.place(), timeline).stream()
                 .anyMatch(cut -> cut.parts(lane, view.lanes().get(row)));
     return isOuterBelow != hasWall ? LabelSide.BELOW : LabelSide.ABOVE;
-  }
-
-  private void labelAdoption(int accept) {
-    Point at = view.at(accept, timeline.lane(accept));
-    sketch.add(new Mark.Disc(at, sketch.px(4), theme.accept()));
-    labels.at(
-        at,
-        sketch.px(VoteBox.HEIGHT / 2),
-        LabelSide.LEFT,
-        "adopts " + valueAt(accept),
-        boldFont(14),
-        theme.words(theme.accept()),
-        Labels.PROOF);
-    labels.requireFrom(labels.size() - 1);
-  }
-
-  private String valueAt(int index) {
-    return ValueLabel.of(timeline.matter().value(index), timeline);
   }
 }
