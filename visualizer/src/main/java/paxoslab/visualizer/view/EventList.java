@@ -1,8 +1,5 @@
 package paxoslab.visualizer.view;
 
-import static paxoslab.visualizer.view.widgets.MoveDirection.BACKWARDS;
-import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
-
 import java.util.AbstractList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -11,35 +8,24 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javafx.application.Platform;
 import javafx.collections.FXCollections;
 import javafx.scene.control.IndexedCell;
 import javafx.scene.control.Label;
 import javafx.scene.control.ListCell;
 import javafx.scene.control.ListView;
-import javafx.scene.control.MenuButton;
-import javafx.scene.control.MenuItem;
-import javafx.scene.control.SeparatorMenuItem;
-import javafx.scene.control.TextField;
 import javafx.scene.control.Tooltip;
 import javafx.scene.control.skin.VirtualFlow;
-import javafx.scene.input.KeyCode;
-import javafx.scene.input.KeyEvent;
 import javafx.scene.layout.BorderPane;
-import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
-import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Captions;
-import paxoslab.visualizer.playback.selection.EventQuery;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.run.OpenRun;
-import paxoslab.visualizer.view.widgets.BackgroundRunner;
-import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
@@ -51,8 +37,6 @@ import paxoslab.visualizer.view.widgets.Styles;
  * the playhead, and moving the playhead selects its row.
  */
 final class EventList extends BorderPane {
-  /** The overview of Paxos instances belongs to none of them, so its row has no number. */
-  private static final int NO_NUMBER = -1;
 
   private static final double VERTICAL_PADDING = 8;
 
@@ -65,30 +49,21 @@ final class EventList extends BorderPane {
   /** The number of rows by which the pane grows during a search, including the search bar. */
   private static final int EXTRA_SEARCH_ROWS = 4;
 
-  /** From this many events on, a search runs in the background so that typing stays responsive. */
-  private static final int MIN_EVENTS_FOR_BACKGROUND = 50_000;
+  /** What the rows stand for. */
+  private sealed interface Listing {}
 
-  private static final List<String> BUILT_IN_FILTERS =
-      List.of("finding", "dropped", "kind:reject", "kind:timeout", "kind:choose");
+  private record AllEvents() implements Listing {}
 
-  private final TextField searchField = new TextField();
+  /** The events that a search has found, in ascending order. */
+  private record Matches(List<Integer> events) implements Listing {}
 
-  /** Shows the number of matches, or why the query is invalid. */
-  final Label searchStatus = new Label();
+  private record RunSteps(Steps steps) implements Listing {}
 
-  private final MenuButton filterMenu = new MenuButton("Filters");
-  private final HBox searchBar = new HBox(Styles.growing(searchField), searchStatus, filterMenu);
+  final EventSearchBar searchBar;
   private final ListView<Entry> list = new ListView<>();
   private final IntConsumer goToEvent;
   private OpenRun run = OpenRun.NONE;
-
-  /** The steps in the list; null while it lists events. */
-  private @Nullable Steps listedSteps;
-
-  /**
-   * The indexes of the events that a search lists, in ascending order; null if it lists all events.
-   */
-  private @Nullable List<Integer> listedEvents;
+  private Listing listing = new AllEvents();
 
   /**
    * True while this class selects a row itself, so that the selection doesn't move the playhead.
@@ -100,18 +75,6 @@ final class EventList extends BorderPane {
   /** The captions of later steps would give away the answer to a lecture's question. */
   private int lastReadableStep;
 
-  /** The result of the current query; null if the query is empty, invalid or still running. */
-  private @Nullable EventQuery searchResult;
-
-  private final BackgroundRunner searchRunner =
-      new BackgroundRunner("search", searchStatus::setText, searchStatus::setText);
-
-  /**
-   * The direction of a jump to a match, if the user pressed Enter before the result was known; else
-   * null.
-   */
-  private @Nullable MoveDirection pendingJump;
-
   /**
    * Creates an empty list.
    *
@@ -120,16 +83,12 @@ final class EventList extends BorderPane {
    */
   EventList(IntConsumer goToEvent, Runnable onSearchClosed, Settings settings) {
     this.goToEvent = goToEvent;
-    searchBar.getStyleClass().addAll("bar", "search-bar");
-    searchField.setId("search");
-    searchField.setPromptText("peer:p2 kind:promise n>=20 dropped, or words");
-    searchField.setAccessibleText("Search events");
-    searchStatus.setMinWidth(USE_PREF_SIZE);
-    filterMenu.setAccessibleText("Saved filters");
-    filterMenu.setMinWidth(USE_PREF_SIZE);
-    filterMenu.setOnShowing(_ -> fillFilterMenu(settings));
-    searchField.textProperty().addListener((_, _, _) -> runQuery());
-    searchField.addEventFilter(KeyEvent.KEY_PRESSED, key -> onSearchKey(key, onSearchClosed));
+    Runnable closeSearch =
+        () -> {
+          setTop(null);
+          onSearchClosed.run();
+        };
+    searchBar = new EventSearchBar(goToEvent, this::listSearchResult, closeSearch, settings);
 
     fitTo(/* screenHeight= */ 0); // The smallest size, until the screen is laid out.
     list.setCellFactory(_ -> new EventCell());
@@ -156,16 +115,13 @@ final class EventList extends BorderPane {
   void show(OpenRun newRun) {
     run = newRun;
     listAllEvents();
-    runQuery();
+    searchBar.show(newRun);
   }
-
-  // ---- the search ----
 
   void openSearch() {
     setTop(searchBar);
-    listEvents(searchResult == null ? null : searchResult.matches());
-    // Defer, so that the key that opened the search isn't typed into the field.
-    Platform.runLater(searchField::requestFocus);
+    listSearchResult();
+    searchBar.focus();
   }
 
   /** True while the search is open. */
@@ -173,89 +129,9 @@ final class EventList extends BorderPane {
     return getTop() != null;
   }
 
-  private void fillFilterMenu(Settings settings) {
-    filterMenu.getItems().clear();
-    Stream.concat(BUILT_IN_FILTERS.stream(), settings.filters().stream())
-        .map(text -> Styles.verbatimMenuItem(text, () -> searchField.setText(text)))
-        .forEach(filterMenu.getItems()::add);
-    MenuItem save =
-        Styles.menuItem(
-            "Save this filter", () -> settings.addFilter(searchField.getText().strip()));
-    save.setDisable(searchField.getText().isBlank());
-    MenuItem clear = Styles.menuItem("Show all events", searchField::clear);
-    filterMenu.getItems().addAll(new SeparatorMenuItem(), clear, save);
+  private void listSearchResult() {
+    searchBar.matches().ifPresentOrElse(this::listMatches, this::listAllEvents);
   }
-
-  private void onSearchKey(KeyEvent key, Runnable onSearchClosed) {
-    if (key.getCode() == KeyCode.ENTER) {
-      pendingJump = key.isShiftDown() ? BACKWARDS : FORWARDS;
-      performPendingJump();
-      key.consume();
-    } else if (key.getCode() == KeyCode.ESCAPE) {
-      searchField.clear();
-      setTop(null);
-      onSearchClosed.run();
-      key.consume();
-    }
-  }
-
-  /**
-   * Jumps to the next or previous match, if the user has asked for that and the result is known.
-   */
-  private void performPendingJump() {
-    if (searchResult != null && pendingJump != null) {
-      int matchIndex =
-          pendingJump.isForwards()
-              ? searchResult.next(run.index())
-              : searchResult.previous(run.index());
-      pendingJump = null;
-      if (matchIndex >= 0) {
-        goToEvent.accept(matchIndex);
-      }
-    }
-  }
-
-  /** Runs the query, in the background for a long run. */
-  private void runQuery() {
-    searchRunner.discardAll();
-    searchResult = null;
-    pendingJump = null;
-    if (searchField.getText().isBlank()) {
-      searchStatus.setText("");
-      listAllEvents();
-      return;
-    }
-    Timeline timeline = run.timeline();
-    String text = searchField.getText();
-    if (timeline.size() < MIN_EVENTS_FOR_BACKGROUND) {
-      evaluate(text, timeline).run();
-    } else {
-      searchRunner.submit("…", () -> evaluate(text, timeline), Runnable::run);
-    }
-  }
-
-  /**
-   * Evaluates a query on any thread, and returns an action that shows the result or error on the UI
-   * thread.
-   */
-  private Runnable evaluate(String text, Timeline timeline) {
-    try {
-      EventQuery query = EventQuery.parse(text, timeline);
-      return () -> showResult(query);
-    } catch (IllegalArgumentException e) {
-      return () -> searchStatus.setText(e.getMessage());
-    }
-  }
-
-  private void showResult(EventQuery query) {
-    searchResult = query;
-    int events = query.matches().size();
-    searchStatus.setText(Phrases.count(events, "event"));
-    listEvents(query.matches());
-    performPendingJump();
-  }
-
-  // ---- the list ----
 
   private void onRowSelected(@Nullable Entry entry) {
     if (!isFollowingPlayhead && entry != null) {
@@ -264,23 +140,46 @@ final class EventList extends BorderPane {
   }
 
   private void listAllEvents() {
-    listEvents(/* indexes= */ null);
+    listing = new AllEvents();
+    setEventRows(run.timeline().size(), IntUnaryOperator.identity());
+    followEvents();
   }
 
-  /** Lists the events with the given indexes, or all events if that is null. */
-  private void listEvents(@Nullable List<Integer> indexes) {
+  private void listMatches(List<Integer> events) {
+    listing = new Matches(events);
+    setEventRows(events.size(), events::get);
+    followEvents();
+  }
+
+  private void setEventRows(int size, IntUnaryOperator eventOfRow) {
     Timeline timeline = run.timeline();
-    listedEvents = indexes;
-    listedSteps = null;
     setRows(
         "Events",
-        indexes == null ? timeline.size() : indexes.size(),
+        size,
         row -> {
-          int index = indexes == null ? row : indexes.get(row);
+          int event = eventOfRow.applyAsInt(row);
           return new Entry(
-              index, () -> new Captions(timeline).at(index), () -> goToEvent.accept(index));
+              String.valueOf(event),
+              () -> new Captions(timeline).at(event),
+              () -> goToEvent.accept(event));
         });
-    followEvent();
+  }
+
+  private void listSteps(Steps steps, IntConsumer goToStep) {
+    listing = new RunSteps(steps);
+    setRows(
+        "Steps",
+        steps.size(),
+        row ->
+            new Entry(
+                stepLabel(steps, row), () -> stepCaption(steps, row), () -> goToStep.accept(row)));
+  }
+
+  /** A step's number within its Paxos instance. The overview belongs to none, and has no number. */
+  private static String stepLabel(Steps steps, int number) {
+    boolean precedesInstances =
+        !steps.instances().isEmpty() && number < steps.instances().firstKey();
+    return precedesInstances ? "" : String.valueOf(number - steps.startOfInstance(number) + 1);
   }
 
   /**
@@ -308,10 +207,10 @@ final class EventList extends BorderPane {
 
   /** Lists single events, and selects the current one. */
   void followEvents() {
-    if (listedSteps == null) {
-      followEvent();
-    } else {
-      listAllEvents();
+    switch (listing) {
+      case AllEvents _ -> select(Math.max(0, run.index()));
+      case Matches(List<Integer> events) -> select(rowAtOrBefore(run.index(), events));
+      case RunSteps _ -> listAllEvents();
     }
   }
 
@@ -319,17 +218,9 @@ final class EventList extends BorderPane {
   void follow(StepCursor cursor, IntConsumer goToStep) {
     Steps steps = cursor.steps();
     int question = nextQuestion(cursor).orElse(steps.size());
-    if (steps != listedSteps) {
-      listedSteps = steps;
-      int firstNumbered = steps.instances().isEmpty() ? 0 : steps.instances().firstKey();
-      setRows(
-          "Steps",
-          steps.size(),
-          row ->
-              new Entry(
-                  row < firstNumbered ? NO_NUMBER : row - steps.startOfInstance(row) + 1,
-                  () -> stepCaption(steps, row),
-                  () -> goToStep.accept(row)));
+    boolean isListed = listing instanceof RunSteps(Steps listed) && listed == steps;
+    if (!isListed) {
+      listSteps(steps, goToStep);
     }
     if (question != lastReadableStep) {
       lastReadableStep = question;
@@ -357,15 +248,11 @@ final class EventList extends BorderPane {
         : steps.get(number).text().sentence();
   }
 
-  /** Selects the current event or, if it isn't listed, the last one before it. */
-  private void followEvent() {
-    int row =
-        listedEvents == null ? run.index() : Collections.binarySearch(listedEvents, run.index());
-    if (row < 0) {
-      int insertionPoint = -row - 1;
-      row = Math.max(0, insertionPoint - 1);
-    }
-    select(row);
+  /** The row of an event or, if it isn't listed, of the last one before it. */
+  private static int rowAtOrBefore(int event, List<Integer> events) {
+    int row = Collections.binarySearch(events, event);
+    int insertionPoint = -row - 1;
+    return row >= 0 ? row : Math.max(0, insertionPoint - 1);
   }
 
   private void select(int row) {
@@ -391,17 +278,14 @@ final class EventList extends BorderPane {
   }
 
   /**
-   * A row, identified by its step number or event id. Copying the row puts its {@code toString()}
+   * A row, labelled with its step number or event id. Copying the row puts its {@code toString()}
    * on the clipboard.
    */
-  private record Entry(int id, Supplier<String> caption, Runnable onSelect) {
-    String label() {
-      return id == NO_NUMBER ? "" : String.valueOf(id);
-    }
+  private record Entry(String label, Supplier<String> caption, Runnable onSelect) {
 
     @Override
     public String toString() {
-      return (label() + "  " + caption.get()).strip();
+      return (label + "  " + caption.get()).strip();
     }
   }
 

@@ -47,13 +47,14 @@ class EventListTest {
       list[0] = list();
       type(list[0], "accepts");
       pressEnter(list[0]);
-      assertThat(list[0].searchStatus.getText()).isEqualTo("…");
+      assertThat(list[0].searchBar.status.getText()).isEqualTo("…");
       assertThat(gone).isEmpty();
     });
     Integer index = gone.poll(60, TimeUnit.SECONDS);
     assertThat(index).isNotNull();
     assertThat(new Captions(LONG).at(index)).contains("accepts");
-    Toolkit.onScreen(() -> assertThat(list[0].searchStatus.getText()).matches("[0-9,]+ events"));
+    Toolkit.onScreen(
+        () -> assertThat(list[0].searchBar.status.getText()).matches("[0-9,]+ events"));
   }
 
   @Test
@@ -64,7 +65,7 @@ class EventListTest {
       list.openSearch();
       type(list, "finding");
       list.show(OpenRun.of(new Timeline(Samples.brokenPromise())));
-      assertThat(list.searchStatus.getText()).isEqualTo("1 event");
+      assertThat(list.searchBar.status.getText()).isEqualTo("1 event");
       assertThat(((ListView<?>) list.getCenter()).getItems()).hasSize(1);
     });
   }
@@ -110,7 +111,7 @@ class EventListTest {
     });
     assertThat(gone.poll(60, TimeUnit.SECONDS))
         .isEqualTo(LONG.eventOf(LONG.trace().findings().getFirst()));
-    Toolkit.onScreen(() -> assertThat(list[0].searchStatus.getText()).isEqualTo("1 event"));
+    Toolkit.onScreen(() -> assertThat(list[0].searchBar.status.getText()).isEqualTo("1 event"));
     assertThat(gone).isEmpty();
   }
 
@@ -123,7 +124,8 @@ class EventListTest {
       type(list[0], "n>many");
       pressEnter(list[0]);
       list[0]
-          .searchStatus
+          .searchBar
+          .status
           .textProperty()
           .addListener((_, _, newValue) -> statusTexts.add(newValue));
     });
