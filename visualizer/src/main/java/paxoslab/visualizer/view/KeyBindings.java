@@ -13,6 +13,7 @@ import paxoslab.visualizer.view.run.OverviewControl;
 import paxoslab.visualizer.view.widgets.CopySupport;
 import paxoslab.visualizer.view.widgets.KeyPresses;
 import paxoslab.visualizer.view.widgets.MoveDirection;
+import paxoslab.visualizer.view.widgets.ZoomCommand;
 
 /**
  * Maps the visualizer's keyboard shortcuts to actions. Each lookup method returns null for a key
@@ -96,9 +97,9 @@ final class KeyBindings {
       case END -> player::goToEnd;
       case PAGE_DOWN -> () -> controls.turnPage(FORWARDS);
       case PAGE_UP -> () -> controls.turnPage(BACKWARDS);
-      case PLUS, ADD, EQUALS -> () -> screens.zoom(1);
-      case MINUS, SUBTRACT -> () -> screens.zoom(-1);
-      case DIGIT0, NUMPAD0 -> () -> screens.zoom(0);
+      case PLUS, ADD, EQUALS -> () -> screens.zoom(ZoomCommand.IN);
+      case MINUS, SUBTRACT -> () -> screens.zoom(ZoomCommand.OUT);
+      case DIGIT0, NUMPAD0 -> () -> screens.zoom(ZoomCommand.RESET);
       // Space plays wherever the focus is; a button that has it is pressed with Enter.
       case SPACE -> window.playback()::playOrPause;
       case V -> () -> player.move(playhead -> playhead.toFinding(!shift));

@@ -142,13 +142,14 @@ final class PlaybackController implements Playback {
 
   /** Shows more detail, or backwards less. */
   void changeDetail(MoveDirection direction) {
-    Detail next = adjacentDetail(direction).orElse(null);
-    if (next == Detail.BALLOTS && direction.isForwards()) {
+    adjacentDetail(direction).ifPresent(direction.isForwards() ? this::showMore : this::showLess);
+  }
+
+  private void showMore(Detail level) {
+    if (level == Detail.BALLOTS) {
       openInstance(currentInstance());
-    } else if (next != null && direction.isForwards()) {
-      showMore(next, this::leaveOverview);
-    } else if (next != null) {
-      showLess(next);
+    } else {
+      descendTo(level, this::leaveOverview);
     }
   }
 
@@ -159,7 +160,8 @@ final class PlaybackController implements Playback {
     }
   }
 
-  private void showMore(Detail level, Runnable goToDetails) {
+  /** Changes to a level with more detail, and remembers the step to return to. */
+  private void descendTo(Detail level, Runnable goToDetails) {
     Detail previous = detail;
     StepCursor left = cursor();
     int step = left.number();
@@ -219,7 +221,7 @@ final class PlaybackController implements Playback {
 
   /** Goes to the ballots of an instance of a store's log. */
   void openInstance(int instance) {
-    showMore(
+    descendTo(
         Detail.BALLOTS,
         () ->
             cursor().steps().instances().entrySet().stream()
@@ -398,11 +400,18 @@ final class PlaybackController implements Playback {
   void move(Consumer<Playhead> movement) {
     timer.pause();
     movement.accept(run.playhead());
-    boolean isSingleEvent = detail == Detail.BALLOTS && !advancesByEvents() && !cursor().isOnStep();
-    if (isSingleEvent && Acceptors.of(run.timeline()).instance(index()) < 0) {
+    if (hasMovedOffBallots()) {
       leaveBallots();
     }
     onMoved.run();
+  }
+
+  /** True if ballots are shown, but the playhead is at a single event that has no instance. */
+  private boolean hasMovedOffBallots() {
+    return detail == Detail.BALLOTS
+        && !inWhatIf.getAsBoolean()
+        && !cursor().isOnStep()
+        && Acceptors.of(run.timeline()).instance(index()) < 0;
   }
 
   void setSpeed(double factor) {

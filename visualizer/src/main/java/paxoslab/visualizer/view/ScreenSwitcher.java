@@ -15,6 +15,7 @@ import paxoslab.visualizer.view.start.StartView;
 import paxoslab.visualizer.view.whatif.WhatIfController;
 import paxoslab.visualizer.view.widgets.Styles;
 import paxoslab.visualizer.view.widgets.Toast;
+import paxoslab.visualizer.view.widgets.ZoomCommand;
 
 /**
  * The centre of the window, which shows one screen at a time. The screen is the first child of this
@@ -223,12 +224,11 @@ final class ScreenSwitcher extends StackPane {
     }
   }
 
-  /** Zooms the diagram in for 1 and out for -1. Zero resets the zoom. */
-  void zoom(int doublings) {
+  void zoom(ZoomCommand command) {
     if (showsWhatIf()) {
-      whatIfs.zoom(doublings);
+      whatIfs.zoom(command);
     } else {
-      desk.diagram.zoom(doublings);
+      desk.diagram.zoom(command);
     }
   }
 

@@ -199,8 +199,11 @@ record WindowCommands(LabPane window, RunFiles files) {
    * begin one.
    */
   void resumeInteractiveRun() {
+    // The start page covers the open trace, which is then ignored.
     boolean resumed =
-        window.cluster.continueOpenRun() || window.branches.resumeManualRun(window.starts());
+        window.cluster.continueOpenRun()
+            || (!window.starts() && window.branches.resumeSavedManualRun())
+            || window.branches.resumeLastManualRun();
     if (!resumed && !window.starts()) {
       window.toggleStart();
     }

@@ -28,6 +28,7 @@ import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.view.ReloadBar.FileChange;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.widgets.Styles;
+import paxoslab.visualizer.view.widgets.ZoomCommand;
 
 /** The mouse, the clipboard and changes on disk, while a run is open. */
 class DeskTest {
@@ -47,7 +48,7 @@ class DeskTest {
           Toolkit.layout(pane);
           pane.player.setDetail(Detail.EVENTS);
           pane.player.goTo(1_000);
-          pane.screens.desk.diagram.zoom(1);
+          pane.screens.desk.diagram.zoom(ZoomCommand.IN);
           double before = layout(pane).x(1_000);
           Toolkit.mouse(pane.screens.desk.diagram, MouseEvent.MOUSE_PRESSED, 700, 100);
           Toolkit.mouse(pane.screens.desk.diagram, MouseEvent.MOUSE_DRAGGED, 500, 100);

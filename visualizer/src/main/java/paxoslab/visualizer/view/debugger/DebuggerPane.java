@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.Executor;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
@@ -43,9 +44,6 @@ import paxoslab.wire.Place;
  * variables of all steps come from a <i>recording</i>, which {@link DebugSession} makes in the
  * background by replaying the node. {@link #update} shows whatever is available, and runs again
  * when more arrives. Nothing is recorded before its first call.
- *
- * <p>A {@link Position} identifies its event by id, with -1 for the start of the run. The playhead
- * uses the event's index in the timeline instead.
  */
 public final class DebuggerPane extends SplitPane {
   /** Finds a run's code, and opens a debugger on it. */
@@ -56,7 +54,7 @@ public final class DebuggerPane extends SplitPane {
 
   private final Opener opener;
   private final Executor background;
-  private final IntConsumer goToIndex;
+  private final IntConsumer goToEvent;
   private final LanesView diagram;
 
   private final LineList lineList = new LineList(this::goTo);
@@ -83,10 +81,10 @@ public final class DebuggerPane extends SplitPane {
    * The node and event that are shown. They follow the playhead, unless the user has picked them in
    * this pane.
    */
-  private Position position = new Position(/* node= */ 0, /* event= */ -1, /* line= */ null);
+  private Position position = startOf(/* node= */ 0);
 
-  /** The position that the user picked stays while the playhead is at this index; -1 for none. */
-  private int pinnedIndex = -1;
+  /** A position that the user has picked stays while the playhead is at this event. */
+  private OptionalInt pinnedEvent = OptionalInt.empty();
 
   /** The file that the user reads in full; null while the step's excerpts are shown. */
   private @Nullable String openFile;
@@ -109,14 +107,14 @@ public final class DebuggerPane extends SplitPane {
   /**
    * Creates a pane without a run.
    *
-   * @param goToIndex moves the playhead
+   * @param goToEvent moves the playhead
    * @param diagram the diagram on which the watched variable's values are drawn
    */
   public DebuggerPane(
-      Opener opener, Executor background, IntConsumer goToIndex, LanesView diagram) {
+      Opener opener, Executor background, IntConsumer goToEvent, LanesView diagram) {
     this.opener = opener;
     this.background = background;
-    this.goToIndex = goToIndex;
+    this.goToEvent = goToEvent;
     this.diagram = diagram;
     this.session = newSession();
     TextMeasure measure = CanvasPainter.measure();
@@ -151,6 +149,11 @@ public final class DebuggerPane extends SplitPane {
     getStyleClass().add("debugger");
   }
 
+  /** The position of a node before the run's first event. */
+  private static Position startOf(int node) {
+    return new Position(node, TraceEvent.NONE, /* line= */ null);
+  }
+
   private DebugSession newSession() {
     OpenRun sessionRun = run;
     return new DebugSession(
@@ -169,8 +172,8 @@ public final class DebuggerPane extends SplitPane {
     session = newSession();
     Optional<Finding> failure = run.timeline().trace().failure();
     int initialNode = Math.max(0, failure.map(Finding::peer).orElse(0)); // The blamed one, if any.
-    position = new Position(initialNode, /* event= */ -1, /* line= */ null);
-    pinnedIndex = -1;
+    position = startOf(initialNode);
+    pinnedEvent = OptionalInt.empty();
     openFile = null;
     watch = null;
     shownRecordings = List.of();
@@ -178,6 +181,10 @@ public final class DebuggerPane extends SplitPane {
     outputList.show(run.timeline());
     outputTab.setText(outputList.count() == 0 ? "Output" : "Output (" + outputList.count() + ")");
     tabs.setFollowsSuggestions(true);
+    fillNodeMenu();
+  }
+
+  private void fillNodeMenu() {
     nodeMenu.getItems().clear();
     for (int node = 0; node < run.timeline().laneNames().size(); node++) {
       int nodeIndex = node;
@@ -202,18 +209,13 @@ public final class DebuggerPane extends SplitPane {
     }
     TraceEvent event = run.timeline().event(run.index());
     tabs.suggest(relatedSteps().isStalledAt(event) ? tasksTab : linesTab);
-    if (pinnedIndex != run.index()) {
+    if (!pinnedEvent.equals(OptionalInt.of(run.index()))) {
       followPlayhead(event);
     }
     NodeRecording node = session.recording(position.node()).orElse(null);
     shownRecordings =
         tasksTab.isSelected() ? recordingsOfAllNodes() : Stream.ofNullable(node).toList();
-    NodeStep step =
-        node == null
-            ? null
-            : node.stepWithLines(position.event())
-                .filter(found -> !found.lines().isEmpty())
-                .orElse(null);
+    NodeStep step = node == null ? null : stepToShow(node).orElse(null);
     leftPane.setCenter(tabs.selected());
     if (tasksTab.isSelected()) {
       taskList.show(run.timeline(), position.event(), shownRecordings, sources());
@@ -227,8 +229,12 @@ public final class DebuggerPane extends SplitPane {
     updateStatus(node, step);
   }
 
+  private Optional<NodeStep> stepToShow(NodeRecording node) {
+    return node.stepWithLines(position.event()).filter(step -> !step.lines().isEmpty());
+  }
+
   private void followPlayhead(TraceEvent event) {
-    pinnedIndex = -1;
+    pinnedEvent = OptionalInt.empty();
     if (event.id() != position.event()) {
       linkFeedback = null;
     }
@@ -350,8 +356,9 @@ public final class DebuggerPane extends SplitPane {
     if (openFile != null && target.line() != null) {
       openFile = target.line().file();
     }
-    pinnedIndex = run.timeline().nearestEvent(target.event());
-    goToIndex.accept(pinnedIndex);
+    int event = run.timeline().nearestEvent(target.event());
+    pinnedEvent = OptionalInt.of(event);
+    goToEvent.accept(event);
   }
 
   private void showLines(Position target) {
@@ -393,18 +400,15 @@ public final class DebuggerPane extends SplitPane {
           () -> debugger.findAppliedOperation(origin.event()),
           applied -> {
             if (session == requestSession && position.equals(origin)) {
-              showApplied(applied.orElse(null));
+              applied.ifPresentOrElse(
+                  this::showApplied, () -> linkFeedback = "No server applied this operation.");
             }
           });
     }
     update();
   }
 
-  private void showApplied(@Nullable AppliedOperation applied) {
-    if (applied == null) {
-      linkFeedback = "No server applied this operation.";
-      return;
-    }
+  private void showApplied(AppliedOperation applied) {
     showLines(new Position(applied.node(), applied.event(), applied.place()));
     linkFeedback = applied.exact() ? null : "This step was matched by the operation's values.";
   }

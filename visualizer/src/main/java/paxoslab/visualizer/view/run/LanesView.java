@@ -32,6 +32,7 @@ import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.view.widgets.CanvasPainter;
 import paxoslab.visualizer.view.widgets.CanvasView;
+import paxoslab.visualizer.view.widgets.ZoomCommand;
 
 /**
  * The control that shows a run's space-time diagram, which has a horizontal lane for each node and
@@ -85,13 +86,20 @@ public final class LanesView extends CanvasView {
   /** Supplies the last event that the diagram shows as having happened. */
   private IntSupplier currentIndex = () -> 0;
 
-  /**
-   * How many pixels the user has dragged the diagram. It is reset when the current event is no
-   * longer {@link #pannedAtIndex}.
-   */
-  private double pan;
+  /** How many pixels the user has dragged the diagram, which holds only at one current event. */
+  private record Pan(double pixels, int event) {
+    static final Pan NONE = new Pan(0, 0);
 
-  private int pannedAtIndex;
+    Pan at(int currentEvent) {
+      return currentEvent == event ? this : NONE;
+    }
+
+    Pan scaled(double factor) {
+      return new Pan(pixels * factor, event);
+    }
+  }
+
+  private Pan pan = Pan.NONE;
   private double lastDragX;
 
   private @Nullable ArrowHit hoveredArrow;
@@ -153,7 +161,7 @@ public final class LanesView extends CanvasView {
     content = Content.Run.PROOF;
     zoom = 1;
     gestureZoom = 1;
-    pan = 0;
+    pan = Pan.NONE;
   }
 
   private DiagramLayout currentLayout() {
@@ -162,6 +170,11 @@ public final class LanesView extends CanvasView {
 
   private boolean showsOverview() {
     return content().equals(Content.Run.OVERVIEW);
+  }
+
+  /** False while the overview or the student's code replaces the diagram. */
+  private boolean showsLanes() {
+    return codeSnippet == null && !showsOverview();
   }
 
   private Drawing draw(DrawingOptions frame) {
@@ -219,14 +232,19 @@ public final class LanesView extends CanvasView {
         super.frame().theme(),
         scale,
         zoom,
-        pannedAtIndex == currentIndex.getAsInt() ? pan : 0);
+        pan.at(currentIndex.getAsInt()).pixels());
   }
 
-  /** Doubles the horizontal zoom for 1, and halves it for -1. Zero resets it. */
-  public void zoom(int doublings) {
-    pan = 0;
+  /** Doubles, halves or resets the horizontal zoom. */
+  public void zoom(ZoomCommand command) {
+    pan = Pan.NONE;
     gestureZoom = zoom;
-    zoomBy(doublings == 0 ? 1 / zoom : Math.pow(2, doublings));
+    zoomBy(
+        switch (command) {
+          case IN -> 2;
+          case OUT -> 0.5;
+          case RESET -> 1 / zoom;
+        });
   }
 
   private void zoomBy(double factor) {
@@ -243,7 +261,7 @@ public final class LanesView extends CanvasView {
 
   /** Sets the zoom. A dragged diagram stays at the same part of the run. */
   public void zoomTo(double newZoom) {
-    pan *= newZoom / zoom;
+    pan = pan.scaled(newZoom / zoom);
     zoom = newZoom;
     gestureZoom = newZoom;
     repaint();
@@ -308,7 +326,7 @@ public final class LanesView extends CanvasView {
 
   /** The event at a point; for a message, its arrival or loss. */
   public OptionalInt eventAt(double x, double y) {
-    if (codeSnippet != null || showsOverview()) {
+    if (!showsLanes()) {
       return OptionalInt.empty();
     }
     return arrowAt(x, y)
@@ -318,7 +336,7 @@ public final class LanesView extends CanvasView {
 
   /** The Paxos instance whose cell in a store's log lies at a point. */
   public OptionalInt instanceAt(double x, double y) {
-    boolean hasLog = codeSnippet == null && !showsOverview() && !isWhatIf();
+    boolean hasLog = showsLanes() && !isWhatIf();
     return hasLog ? currentLayout().instanceAt(x, y) : OptionalInt.empty();
   }
 
@@ -354,8 +372,7 @@ public final class LanesView extends CanvasView {
 
   /** Moves the view towards later events, as far as the run reaches. */
   private void panBy(double pixels) {
-    pan = currentLayout().pan() + pixels;
-    pannedAtIndex = currentIndex.getAsInt();
+    pan = new Pan(currentLayout().pan() + pixels, currentIndex.getAsInt());
     repaint();
   }
 
@@ -390,17 +407,16 @@ public final class LanesView extends CanvasView {
     if (instance.isPresent()) {
       return "Click to see the ballots of instance " + instance.getAsInt();
     }
-    int event = eventAt(x, y).orElse(-1);
-    if (event < 0) {
-      return null;
-    }
-    return "event %d: %s".formatted(event, run.captions().at(event));
+    OptionalInt event = eventAt(x, y);
+    return event.isEmpty()
+        ? null
+        : "event %d: %s".formatted(event.getAsInt(), run.captions().at(event.getAsInt()));
   }
 
   @Override
   public void repaint() {
     hoveredArrow = null;
-    pan = pannedAtIndex == currentIndex.getAsInt() ? pan : 0;
+    pan = pan.at(currentIndex.getAsInt());
     super.repaint();
     if (run != OpenRun.NONE) {
       setAccessibleText(

@@ -36,6 +36,7 @@ import paxoslab.visualizer.view.run.Playback;
 import paxoslab.visualizer.view.widgets.BackgroundRunner;
 import paxoslab.visualizer.view.widgets.KeyPresses;
 import paxoslab.visualizer.view.widgets.MoveDirection;
+import paxoslab.visualizer.view.widgets.ZoomCommand;
 
 /**
  * Controls the what-if screen, on which the user decides how a run continues. It has three modes:
@@ -97,9 +98,8 @@ public final class WhatIfController {
     return view;
   }
 
-  /** Zooms the diagram in for 1 and out for -1. Zero resets the zoom. */
-  public void zoom(int doublings) {
-    view.lowerDiagram.zoom(doublings);
+  public void zoom(ZoomCommand command) {
+    view.lowerDiagram.zoom(command);
   }
 
   /** Scales the headline, given the screen's size as a fraction of 1920 by 1080. */
@@ -220,14 +220,17 @@ public final class WhatIfController {
     enter(new WhatIfSession(tree, clusters, original, suggestedMessages), original.lastStep());
   }
 
-  /**
-   * Shows a manual run at an event. A what-if asks about the current step's message, or one nearby.
-   */
+  /** Shows a manual run at an event, or a what-if at its first question. */
   private void enter(WhatIfSession target, int manualIndex) {
     if (target.isManual()) {
       show(target, manualIndex);
-      return;
+    } else {
+      askFirstQuestion(target);
     }
+  }
+
+  /** Asks about the current step's message, or one nearby. */
+  private void askFirstQuestion(WhatIfSession target) {
     QuestionPicker picker = new QuestionPicker(target);
     Optional<InFlightMessage> ofStep = picker.messageOfStep(window.eventsOfStep(), returnIndex);
     int choicePoint =
@@ -259,23 +262,24 @@ public final class WhatIfController {
         clusters -> startSession(clusters.buggyCluster(), clusters));
   }
 
-  /**
-   * Resumes the open trace if it is a saved manual run, or else the last manual session. Returns
-   * false if there is neither.
-   *
-   * @param onStartPage true if the start page covers the open trace, which is then ignored
-   */
-  public boolean resumeManualRun(boolean onStartPage) {
+  /** Resumes the open trace if it is a saved manual run; false if it is not. */
+  public boolean resumeSavedManualRun() {
     Header recorded = window.recorded().timeline().trace().header();
-    if (!onStartPage && recorded.scenario().equals(LiveRun.SCENARIO)) {
-      if (!isShown()) {
-        toggle();
-      }
-    } else if (lastManualSession != null) {
-      showBranch(lastManualSession, lastManualSession.shownBranch());
-    } else {
+    if (!recorded.scenario().equals(LiveRun.SCENARIO)) {
       return false;
     }
+    if (!isShown()) {
+      toggle();
+    }
+    return true;
+  }
+
+  /** Returns to the last manual session; false if there is none. */
+  public boolean resumeLastManualRun() {
+    if (lastManualSession == null) {
+      return false;
+    }
+    showBranch(lastManualSession, lastManualSession.shownBranch());
     return true;
   }
 
@@ -314,17 +318,18 @@ public final class WhatIfController {
 
   /** Queues a key's action after the running job; false if the key has none here. */
   public boolean handleKey(KeyEvent key) {
-    Runnable action = null;
+    Optional<Runnable> action = actionForKey(key);
+    action.ifPresent(runner::whenIdle);
+    return action.isPresent();
+  }
+
+  private Optional<Runnable> actionForKey(KeyEvent key) {
     if (isShown()) {
-      action = prompt.actionForKey(key);
-    } else if (KeyPresses.digit(key) > 0 && !runner.currentJob.isDone()) {
-      // The user has answered while the what-if is still loading, so retry the key afterwards.
-      action = () -> handleKey(key);
+      return Optional.ofNullable(prompt.actionForKey(key));
     }
-    if (action != null) {
-      runner.whenIdle(action);
-    }
-    return action != null;
+    // If the user answers while the what-if is still loading, retry the key afterwards.
+    boolean isEarlyAnswer = KeyPresses.digit(key) > 0 && !runner.currentJob.isDone();
+    return isEarlyAnswer ? Optional.of(() -> handleKey(key)) : Optional.empty();
   }
 
   // ---- making and undoing decisions ----
