@@ -42,11 +42,13 @@ record GradeWarnings(Surroundings surroundings, LabGrades lab) {
   /** No upload can excuse a student, and the platform's total would count the lab. */
   void warnAboutExcuses() {
     for (Worksheet sheet : lab.book().worksheets()) {
-      Set<String> excusedThere =
-          sheet.excusedStudents().stream().map(Student::id).collect(Collectors.toSet());
+      Set<String> excusedThere = idsOf(sheet.excusedStudents());
+      Set<String> enrolled = idsOf(sheet.people());
+      // Canvas's gradebook has the whole class, so a student whom it lacks has left.
       List<String> names =
           lab.grades().stream()
               .filter(grade -> grade.isExcused() && !excusedThere.contains(grade.student().id()))
+              .filter(grade -> sheet.isFromMoodle() || enrolled.contains(grade.student().id()))
               .map(grade -> grade.student().name())
               .toList();
       if (!names.isEmpty()) {
@@ -168,5 +170,9 @@ record GradeWarnings(Surroundings surroundings, LabGrades lab) {
           "%s.csv: %d of %d rows lack the number that identifies the student; give a --roster with %s",
           ExportFormat.forPlatform(platform), withoutId, grades.size(), columns);
     }
+  }
+
+  private static Set<String> idsOf(List<Student> students) {
+    return students.stream().map(Student::id).collect(Collectors.toSet());
   }
 }

@@ -65,11 +65,12 @@ class ExcusesTest {
     gradeAdasPartA();
     folder.give(0, GRADEBOOK.formatted("") + "|Cyd Cole,103,cyd,,,", "");
     change("A", "Cyd Cole,excused,In hospital");
-    folder.grade(0, "--out r");
+    assertThat(folder.grade(0, "--out r")).contains("excuses these students");
 
-    folder.give(0, GRADEBOOK.formatted("") + "|Dee Dunn,104,dee,,,", "");
+    String output = folder.give(0, GRADEBOOK.formatted("") + "|Dee Dunn,104,dee,,,", "");
 
     assertThat(folder.scores("r/labs/A")).isEqualTo("Ada Ash 500, Cyd Cole excused");
+    assertThat(output).doesNotContain("excuses these students");
   }
 
   @Test
