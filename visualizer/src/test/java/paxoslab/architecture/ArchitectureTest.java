@@ -151,6 +151,7 @@ class ArchitectureTest {
           "visualizer.drawing.EventMarks",
           "visualizer.drawing.layout.BallotAxis",
           "visualizer.gallery.EventSelector",
+          "visualizer.gallery.ExhibitRecorder",
           "visualizer.playback.EventMessages",
           "visualizer.playback.selection.ViolationDiagramEvents");
 

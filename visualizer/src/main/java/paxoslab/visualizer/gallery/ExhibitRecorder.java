@@ -28,15 +28,28 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.TraceEvent.Deaf;
+import paxoslab.trace.TraceEvent.Deliver;
+import paxoslab.trace.TraceEvent.DeliverReply;
 import paxoslab.trace.TraceEvent.Disk;
 import paxoslab.trace.TraceEvent.Done;
+import paxoslab.trace.TraceEvent.Drop;
+import paxoslab.trace.TraceEvent.Duplicate;
+import paxoslab.trace.TraceEvent.Heal;
+import paxoslab.trace.TraceEvent.Invoke;
+import paxoslab.trace.TraceEvent.Kill;
 import paxoslab.trace.TraceEvent.Log;
 import paxoslab.trace.TraceEvent.MaxIs;
 import paxoslab.trace.TraceEvent.MinIs;
+import paxoslab.trace.TraceEvent.Partition;
 import paxoslab.trace.TraceEvent.Reply;
+import paxoslab.trace.TraceEvent.Restart;
+import paxoslab.trace.TraceEvent.Return;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.TraceEvent.StatusIs;
+import paxoslab.trace.TraceEvent.Timeout;
+import paxoslab.trace.TraceEvent.Timer;
 import paxoslab.trace.TraceReader;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -209,7 +222,21 @@ record ExhibitRecorder(Path root) {
           new StatusIs(s.id(), s.t(), s.peer(), s.seq(), s.fate(), s.value(), s.cause(), null);
       case MinIs m -> new MinIs(m.id(), m.t(), m.peer(), m.number(), m.cause(), null);
       case MaxIs m -> new MaxIs(m.id(), m.t(), m.peer(), m.number(), m.cause(), null);
-      default -> event;
+      case Invoke _,
+          Return _,
+          Deliver _,
+          DeliverReply _,
+          Drop _,
+          Duplicate _,
+          Timeout _,
+          Timer _,
+          Partition _,
+          Heal _,
+          Deaf _,
+          Kill _,
+          Restart _,
+          TraceEvent.Note _ ->
+          event;
     };
   }
 }
