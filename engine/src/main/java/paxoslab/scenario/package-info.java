@@ -12,7 +12,7 @@
  *
  * <pre>{@code
  * player.step("heal", world::heal);
- * player.await(condition, player.bounds().decide(), "decides-after-heal");
+ * player.await(condition, player.bounds().decide(), Rules.DECIDES_AFTER_HEAL);
  * }</pre>
  */
 package paxoslab.scenario;

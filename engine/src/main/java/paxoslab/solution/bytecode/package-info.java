@@ -8,7 +8,7 @@
  *
  * <pre>{@code
  * for (Refusal refusal : solution.refusals()) {
- *   String line = refusal.at(); // "PaxosPeer.java:41"
+ *   Location line = refusal.at(); // PaxosPeer.java:41
  * }
  * }</pre>
  */
