@@ -1,6 +1,7 @@
 package paxoslab.trace;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -177,10 +178,12 @@ public class RunIndex {
 
   /** Returns the source line at which most of these events happened, or null if none has a line. */
   public static @Nullable Location mostCommonLine(List<? extends TraceEvent> events) {
+    Comparator<Location> byText = Comparator.comparing(Location::toString);
     return events.stream()
         .map(TraceEvent::at)
         .filter(Objects::nonNull)
-        .collect(Collectors.groupingBy(at -> at, TreeMap::new, Collectors.counting()))
+        .collect(
+            Collectors.groupingBy(at -> at, () -> new TreeMap<>(byText), Collectors.counting()))
         .entrySet()
         .stream()
         .max(Map.Entry.comparingByValue())
