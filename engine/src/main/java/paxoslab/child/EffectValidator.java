@@ -81,7 +81,8 @@ final class EffectValidator {
 
   private void check(Effect effect, long nowMicros) throws BrokenFrameException {
     if (effect instanceof Effect.Fault f) {
-      require(REPORTABLE_RULES.contains(f.rule()), "it reported a violation of an unknown rule");
+      require(
+          REPORTABLE_RULES.contains(f.rule()), "it reported a violation that no host can detect");
       return;
     } else if (effect instanceof Effect.LogLine) {
       // A host may exceed the limit by one line, which says that the output was truncated.

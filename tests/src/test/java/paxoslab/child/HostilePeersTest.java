@@ -187,12 +187,15 @@ class HostilePeersTest {
         start(
             "hostThatIsReachedByReflectionIsStillJudged",
             "peer-process",
-            "broke the protocol: it reported a violation of an unknown rule",
+            "broke the protocol: it reported a violation that no host can detect",
             "try {",
             "  Class<?> type ="
                 + " ClassLoader.getSystemClassLoader().loadClass(\"paxoslab.host.Effect$Fault\");",
-            "  Object fault = type.getConstructor(String.class, String.class, String.class,"
-                + " List.class).newInstance(\"full-points\", \"all is well\", null, List.of());",
+            "  Class<?> location = type.getClassLoader().loadClass(\"paxoslab.wire.Location\");",
+            "  Class<?> rules = type.getClassLoader().loadClass(\"paxoslab.rules.Rules\");",
+            "  Object rule = rules.getField(\"AGREEMENT\").get(null);",
+            "  Object fault = type.getConstructor(rule.getClass(), String.class, location,"
+                + " List.class).newInstance(rule, \"all is well\", null, List.of());",
             "  Object reached = this.env;",
             "  for (String name : List.of(\"node\", \"effects\")) {",
             "    var field = reached.getClass().getDeclaredField(name);",

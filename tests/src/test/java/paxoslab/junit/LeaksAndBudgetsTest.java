@@ -184,7 +184,7 @@ class LeaksAndBudgetsTest {
     Trace trace = run(solution(), "O07");
 
     List<TraceEvent> events = evidence(trace);
-    assertThat(events).hasExactlyElementsOfTypes(TraceEvent.Deliver.class, MinIs.class);
+    assertThat(events).hasExactlyElementsOfTypes(TraceEvent.Deliver.class, TraceEvent.Return.class);
     assertThat(events.get(1).peer()).isEqualTo(((TraceEvent.Deliver) events.get(0)).from());
   }
 
