@@ -114,7 +114,7 @@ class RaftProofsTest {
         .hasSize(4);
     assertThat(ProofPoint.cause(steps, finding, run).caption()).contains("late vote of term 1");
     assertThat(Blame.of(finding, run, RunSources.NONE).orElseThrow().location())
-        .isEqualTo(run.event(steps.getFirst().index()).at());
+        .isEqualTo(run.event(steps.getFirst().index()).at().toString());
   }
 
   @Test
