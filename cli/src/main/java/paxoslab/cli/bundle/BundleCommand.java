@@ -149,10 +149,10 @@ public final class BundleCommand extends ZipCommand {
   private Map<String, byte[]> galleries(List<String> warnings) throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
     for (GalleryRecorder recorder : ServiceLoader.load(GalleryRecorder.class)) {
-      for (InstalledLab one : LabAssignment.labsAmong(CourseFile.ofProject(root()).labs())) {
-        String folder = Labs.FOLDER + "/" + one.name() + "/gallery/";
+      for (InstalledLab lab : LabAssignment.labsAmong(CourseFile.ofProject(root()).labs())) {
+        String folder = Labs.FOLDER + "/" + lab.name() + "/gallery/";
         recorder
-            .recordOnBase(one, root(), warnings::add)
+            .recordOnBase(lab, root(), warnings::add)
             .forEach((name, content) -> files.put(folder + name, content));
       }
     }

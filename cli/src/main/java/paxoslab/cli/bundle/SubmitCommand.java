@@ -288,7 +288,7 @@ public final class SubmitCommand extends ZipCommand {
     List<Assignment> begun = course.begunLabs(solution, root());
     // All parts of Paxos go into one zip.
     List<Assignment> zips =
-        begun.stream().map(one -> one instanceof Part ? Part.A : one).distinct().toList();
+        begun.stream().map(lab -> lab instanceof Part ? Part.A : lab).distinct().toList();
     if (zips.size() > 1) {
       List<String> names =
           zips.stream().map(lab -> lab instanceof Part ? "Paxos" : lab.name()).toList();
