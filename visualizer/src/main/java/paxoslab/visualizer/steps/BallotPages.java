@@ -43,7 +43,7 @@ final class BallotPages implements Pages {
   private static final int MAX_GAPS = 3;
 
   private final Timeline run;
-  private final Chapter chapter;
+  private final ReplayPart chapter;
   private final List<ActionGroup> steps;
 
   /** The events whose boxes and symbols stay. */
@@ -56,7 +56,7 @@ final class BallotPages implements Pages {
   /** The steps from {@code firstStep} to before {@code endStep}, drawn from an event on. */
   private record Page(int firstStep, int endStep, int firstEvent) {}
 
-  BallotPages(Timeline run, Chapter chapter) {
+  BallotPages(Timeline run, ReplayPart chapter) {
     this.run = run;
     this.chapter = chapter;
     this.steps = chapter.steps();

@@ -41,7 +41,7 @@ final class GroupReplay {
     this.shards = ShardHistory.ofGroups(run);
   }
 
-  Chapter chapter() {
+  ReplayPart chapter() {
     List<Action> nodeActions = new ArrayList<>(NodeActions.find(run));
     nodeActions.removeIf(
         action -> action.kind() != Action.Kind.FAULT && !run.isClient(action.lane()));
@@ -61,7 +61,7 @@ final class GroupReplay {
       actions.subList(0, actions.size() - 1).removeIf(this::isMinor);
     }
     addMoves(actions);
-    return new Chapter(
+    return new ReplayPart(
         /* instance= */ -1,
         ActionGroup.join(actions, run),
         new Layer(messages.drawn(), List.of()),

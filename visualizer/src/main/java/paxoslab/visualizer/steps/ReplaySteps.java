@@ -53,8 +53,8 @@ final class ReplaySteps implements Steps {
   private final Timeline run;
   private final List<ActionGroup> groups = new ArrayList<>();
 
-  /** The chapters, by the number of their first step. */
-  private final NavigableMap<Integer, Chapter> chapters = new TreeMap<>();
+  /** The parts, by the number of their first step. */
+  private final NavigableMap<Integer, ReplayPart> parts = new TreeMap<>();
 
   private final Memo<Integer, Pages> pages = new Memo<>();
 
@@ -76,27 +76,27 @@ final class ReplaySteps implements Steps {
   private final NavigableMap<Integer, Integer> firstStepByEvent = new TreeMap<>();
 
   ReplaySteps(Timeline run, RunSources code) {
-    this(run, run.cached(Chapter.class, () -> Chapter.allOf(run)), /* story= */ null, code);
+    this(run, run.cached(ReplayPart.class, () -> ReplayPart.allOf(run)), /* story= */ null, code);
   }
 
   ReplaySteps(Timeline run, FailureStory story, RunSources code) {
-    this(run, List.of(Chapter.ofSteps(story.steps())), story, code);
+    this(run, List.of(ReplayPart.ofSteps(story.steps())), story, code);
   }
 
   private ReplaySteps(
-      Timeline run, List<Chapter> allChapters, @Nullable FailureStory story, RunSources code) {
+      Timeline run, List<ReplayPart> allParts, @Nullable FailureStory story, RunSources code) {
     this.story = story;
     this.run = run;
     this.startIndex = story == null ? 0 : story.startIndex();
     this.firstGroup =
         story == null || new OpeningCaption(run).after(startIndex).isPresent() ? 1 : 0;
-    for (Chapter chapter : allChapters) {
-      chapters.put(endOfGroups(), chapter);
-      if (chapter.instance() >= 0) {
-        instances.put(endOfGroups(), chapter.instance());
-        firstStepByInstance.put(chapter.instance(), endOfGroups());
+    for (ReplayPart part : allParts) {
+      parts.put(endOfGroups(), part);
+      if (part.instance() >= 0) {
+        instances.put(endOfGroups(), part.instance());
+        firstStepByInstance.put(part.instance(), endOfGroups());
       }
-      groups.addAll(chapter.steps());
+      groups.addAll(part.steps());
     }
     if (run.size() > 0) {
       Findings.mainViolation(run.trace()).ifPresent(violation -> addClosingSteps(violation, code));
@@ -150,7 +150,7 @@ final class ReplaySteps implements Steps {
     if (story == null) {
       Content.Replay page = page(number, group.index(), group.layer(), group.subjectInstance(run));
       int previous = index(Math.max(0, number - 1));
-      previous = chapters.containsKey(number) && previous <= group.index() ? -1 : previous;
+      previous = parts.containsKey(number) && previous <= group.index() ? -1 : previous;
       String caption = new StepCaptions(run).caption(group, previous, page);
       String ending = number == size() - 1 ? ". The run has no violation." : "";
       return step(group.index(), Slide.of(caption + ending), page, group.claims());
@@ -242,25 +242,25 @@ final class ReplaySteps implements Steps {
     return step(index, Slide.of(new Captions(run).at(index)), diagram, List.of());
   }
 
-  /** The step on whose page an event lies, within the chapter of its instance if there is one. */
+  /** The step on whose page an event lies, within the part of its instance if there is one. */
   private int stepWithPageOf(int index, int instance) {
     int number = firstStepFrom(index);
     Integer first = firstStepByInstance.get(instance);
     if (first != null && instance(number) != instance) {
-      number = Objects.requireNonNullElse(chapters.higherKey(first), size()) - 1;
+      number = Objects.requireNonNullElse(parts.higherKey(first), size()) - 1;
     }
     return Math.max(firstGroup, Math.min(number, endOfGroups() - 1));
   }
 
   private synchronized Content.Replay page(int number, int index, Layer current, int instance) {
-    Map.Entry<Integer, Chapter> chapter = chapters.floorEntry(number);
+    Map.Entry<Integer, ReplayPart> part = parts.floorEntry(number);
     return pages
-        .get(chapter.getKey(), () -> Pages.of(run, chapter.getValue()))
+        .get(part.getKey(), () -> Pages.of(run, part.getValue()))
         .diagram(
-            number - chapter.getKey(),
+            number - part.getKey(),
             index,
             current,
-            instance < 0 ? chapter.getValue().instance() : instance);
+            instance < 0 ? part.getValue().instance() : instance);
   }
 
   @Override

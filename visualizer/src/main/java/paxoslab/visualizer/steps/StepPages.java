@@ -31,7 +31,7 @@ import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
 
 /**
- * Divides the steps of a {@link Chapter} into pages that each fit a screen. A page covers the
+ * Divides the steps of a {@link ReplayPart} into pages that each fit a screen. A page covers the
  * events from the previous page's last step to its own, and draws every message that leaves or ends
  * there. Clients' messages that are still in flight come from the left edge, as do those that an
  * action on the page waited for, except a store's requests. A page is laid out as a whole, so each
@@ -56,7 +56,7 @@ final class StepPages implements Pages {
   private static final int MAX_CONSTANT_CLIENTS = 10;
 
   private final Timeline run;
-  private final Chapter chapter;
+  private final ReplayPart chapter;
   private final List<ActionGroup> steps;
   private final AwaitedMessages awaited;
 
@@ -78,7 +78,7 @@ final class StepPages implements Pages {
   /** A message that is drawn only if the gap for it lies on an earlier page. */
   private record Implied(int markedAt, Arrow message) {}
 
-  StepPages(Timeline run, Chapter chapter) {
+  StepPages(Timeline run, ReplayPart chapter) {
     this.run = run;
     this.chapter = chapter;
     this.steps = chapter.steps();

@@ -19,7 +19,7 @@ class ActionGroupTest {
   /** The events of each step. */
   private List<List<Integer>> steps() {
     Timeline timeline = new Timeline(run.build());
-    return Chapter.allOf(timeline).stream()
+    return ReplayPart.allOf(timeline).stream()
         .flatMap(chapter -> chapter.steps().stream())
         .map(step -> step.layer().events().stream().boxed().toList())
         .toList();

@@ -48,7 +48,7 @@ class LabActionsTest {
   @Test
   void pollsThatBringNothingNewAreCounted() throws IOException {
     Timeline run = recorded("cc2603f9b/runs/V08-1.jsonl.gz");
-    assertThat(Chapter.allOf(run).getFirst().omitted().values())
+    assertThat(ReplayPart.allOf(run).getFirst().omitted().values())
         .anyMatch(attempt -> !run.isClient(run.lane(attempt.start())));
   }
 }

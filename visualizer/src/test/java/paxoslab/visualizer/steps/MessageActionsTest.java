@@ -35,7 +35,7 @@ class MessageActionsTest {
   private List<Action> actions(Kind kind) {
 
     // A service of another lab has arrows for the Paxos below it.
-    return Chapter.allOf(new Timeline(run.inLab("service").build())).getFirst().steps().stream()
+    return ReplayPart.allOf(new Timeline(run.inLab("service").build())).getFirst().steps().stream()
         .flatMap(step -> step.actions().stream())
         .filter(action -> action.kind() == kind)
         .toList();

@@ -20,10 +20,10 @@ import paxoslab.visualizer.playback.selection.Round;
  * @param drawn its messages, and the symbols that belong to no step
  * @param omitted the {@link Repetitions} that it only counts, by the index of their first event
  */
-record Chapter(
+record ReplayPart(
     int instance, List<ActionGroup> steps, Layer drawn, NavigableMap<Integer, Attempt> omitted) {
-  /** The chapters of a whole run; at least one. */
-  static List<Chapter> allOf(Timeline run) {
+  /** The parts of a whole run; at least one. */
+  static List<ReplayPart> allOf(Timeline run) {
     if (GroupLanes.areUsed(run)) {
       return List.of(new GroupReplay(run).chapter());
     }
@@ -44,7 +44,7 @@ record Chapter(
     }
     List<Round> rounds = Round.group(arrows, run);
     Repetitions repetitions = new Repetitions(run, nodeActions);
-    List<Chapter> chapters = new ArrayList<>();
+    List<ReplayPart> parts = new ArrayList<>();
     for (InstanceParts.Part part : InstanceParts.divide(run, rounds, nodeActions)) {
       NavigableMap<Integer, Attempt> omitted =
           repetitions.among(List.copyOf(part.rounds().values()));
@@ -52,23 +52,23 @@ record Chapter(
         attempt.rounds().forEach(round -> part.rounds().remove(round.start()));
       }
       if (run.isPaxosAlone()) {
-        chapters.add(ofInstance(part, omitted, run));
+        parts.add(ofInstance(part, omitted, run));
         continue;
       }
       MessageActions messages =
           new MessageActions(
               run, List.copyOf(part.rounds().values()), List.copyOf(part.actions().values()));
-      chapters.add(
-          new Chapter(
+      parts.add(
+          new ReplayPart(
               part.instance(),
               ActionGroup.join(messages.actions(), run),
               new Layer(messages.drawn(), log.silentPoints),
               omitted));
     }
-    return chapters;
+    return parts;
   }
 
-  private static Chapter ofInstance(
+  private static ReplayPart ofInstance(
       InstanceParts.Part part, NavigableMap<Integer, Attempt> omitted, Timeline run) {
     List<Round> rounds = List.copyOf(part.rounds().values());
     PhaseActions phases =
@@ -82,18 +82,18 @@ record Chapter(
     phases.futileResends().forEach(resend -> omitted.put(resend.start(), resend));
     List<Arrow> messages = rounds.stream().flatMap(round -> round.messages().stream()).toList();
 
-    return new Chapter(
+    return new ReplayPart(
         part.instance(),
         ActionGroup.join(phases.actions(), run),
         new Layer(messages, List.of()),
         omitted);
   }
 
-  /** A chapter with only the messages of the given steps. */
-  static Chapter ofSteps(List<ActionGroup> steps) {
+  /** A part with only the messages of the given steps. */
+  static ReplayPart ofSteps(List<ActionGroup> steps) {
     List<Arrow> arrows =
         steps.stream().flatMap(step -> step.layer().arrows().stream()).distinct().toList();
-    return new Chapter(/* instance= */ -1, steps, new Layer(arrows, List.of()), new TreeMap<>());
+    return new ReplayPart(/* instance= */ -1, steps, new Layer(arrows, List.of()), new TreeMap<>());
   }
 
   /** The event of the step before the given one, which counts from 0; -1 if there is none. */
