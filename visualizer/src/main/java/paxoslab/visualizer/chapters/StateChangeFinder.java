@@ -1,0 +1,184 @@
+package paxoslab.visualizer.chapters;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import paxoslab.visualizer.playback.GroupLanes;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Vote;
+import paxoslab.visualizer.playback.ballots.Votes;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.state.TimelineOperation;
+
+/** Collects a run's {@link StateChange}s from the models of its state. */
+final class StateChangeFinder {
+  private final Timeline run;
+  private final List<StateChange> changes = new ArrayList<>();
+
+  /** By position, the event at which its value is first chosen. */
+  private final NavigableMap<Integer, Integer> chosenAt = new TreeMap<>();
+
+  private StateChangeFinder(Timeline run) {
+    this.run = run;
+  }
+
+  /** The changes in the order of their events. */
+  static List<StateChange> find(Timeline run, List<FaultPeriod> faults) {
+    StateChangeFinder finder = new StateChangeFinder(run);
+    finder.addFaults(faults);
+    finder.addOperations();
+    if (GroupLanes.areUsed(run)) {
+      // Each group has its own log and leader, which are details of a sharded service.
+      finder.addMoves();
+    } else {
+      finder.addLeaders();
+      finder.addLogChanges(faults);
+    }
+    finder.changes.sort(Comparator.comparingInt(StateChange::event));
+    return finder.changes;
+  }
+
+  private void addFaults(List<FaultPeriod> faults) {
+    for (FaultPeriod period : faults) {
+      changes.add(new StateChange.FaultBegun(period.start(), period.fault()));
+      if (period.end() < run.size()) {
+        changes.add(new StateChange.FaultEnded(period.end(), period.fault()));
+      }
+    }
+  }
+
+  private void addOperations() {
+    for (TimelineOperation operation : Operations.of(run).all()) {
+      if (!operation.isPending()) {
+        changes.add(new StateChange.Completed(operation.result(), operation));
+      }
+    }
+  }
+
+  private void addMoves() {
+    for (ShardHistory.Move move : ShardHistory.ofGroups(run).moves()) {
+      if (move.arrives() < run.size() && move.from() != move.to()) {
+        changes.add(new StateChange.Moved(move.arrives(), move));
+      }
+    }
+  }
+
+  private void addLeaders() {
+    Roles roles = Roles.of(run);
+    Set<List<Integer>> leaderships = new HashSet<>();
+    for (int event : roles.leadershipStarts(run).toArray()) {
+      int server = run.lane(event);
+      Roles.Role role = roles.at(event, server);
+      if (leaderships.add(List.of(server, role.epoch()))) {
+        changes.add(new StateChange.Elected(event, server, role));
+      }
+    }
+  }
+
+  private void addLogChanges(List<FaultPeriod> faults) {
+    if (Protocol.of(run).logTerms().isEmpty() || run.trace().header().groups().size() > 1) {
+      return;
+    }
+    findPaxosChoices();
+    addLabLogChanges();
+    chosenAt.forEach((position, event) -> changes.add(new StateChange.Chosen(event, position)));
+    changes.addAll(new CatchUpFinder(run, chosenAt).find(faults));
+    addPreemptions();
+    addForgetting();
+  }
+
+  /** A peer that learns a value proves that it is chosen, even if some votes are unseen. */
+  private void findPaxosChoices() {
+    Votes.of(run)
+        .choices()
+        .forEach((event, majority) -> chosenAt.merge(majority.instance(), event, Math::min));
+    Acceptors acceptors = Acceptors.of(run);
+    IntStream.range(0, run.size())
+        .filter(acceptors::learns)
+        .forEach(event -> chosenAt.merge(acceptors.instance(event), event, Math::min));
+  }
+
+  /** In a lab's own protocol, a position counts from when the first server knows it to be final. */
+  private void addLabLogChanges() {
+    ServerTable table = ServerTable.ofReplication(run);
+    if (run.isPaxos() || table.log().isEmpty()) {
+      return;
+    }
+    Protocol protocol = Protocol.of(run);
+    BitSet chosen = new BitSet();
+    for (int event : table.changes().stream().toArray()) {
+      int server = run.lane(event);
+      if (server < 0 || run.isClient(server)) {
+        continue;
+      }
+      int length = protocol.logLength(event, server);
+      for (int position = chosen.nextClearBit(0);
+          position < length;
+          position = chosen.nextClearBit(position + 1)) {
+        if (protocol.logCell(event, server, position).decided()) {
+          chosen.set(position);
+          chosenAt.put(position, event);
+        }
+      }
+      if (protocol.snapshotLength(event, server) > protocol.snapshotLength(event - 1, server)) {
+        changes.add(new StateChange.Compacted(event, server));
+      }
+    }
+  }
+
+  private void addPreemptions() {
+    Votes votes = Votes.of(run);
+    Set<List<Integer>> preemptedBallots = new HashSet<>();
+    for (int event = 0; event < run.size(); event++) {
+      Vote rejection = votes.at(event);
+      if (rejection == null || rejection.granted() || choosesValue(rejection)) {
+        continue;
+      }
+      Vote higher = votes.overtaking(rejection, rejection.acceptor(), event).orElse(null);
+      if (higher != null
+          && higher.proposer() != rejection.proposer()
+          && preemptedBallots.add(List.of(rejection.instance(), rejection.ballot()))) {
+        changes.add(
+            new StateChange.Preempted(
+                event, rejection.proposer(), higher.proposer(), rejection.instance()));
+      }
+    }
+  }
+
+  /** True if a majority accepts the vote's ballot, which a single rejection doesn't prevent. */
+  private boolean choosesValue(Vote vote) {
+    Votes votes = Votes.of(run);
+    return votes.inPhase(vote.instance(), vote.ballot(), Phase.ACCEPT).stream()
+            .filter(Vote::granted)
+            .map(Vote::acceptor)
+            .distinct()
+            .count()
+        >= votes.quorum();
+  }
+
+  private void addForgetting() {
+    ForgettingTracker tracker = ForgettingTracker.of(run);
+    int forgottenByAll = 0;
+    for (int event : run.where(ForgettingTracker::isMinAboveZero).stream().toArray()) {
+      int lowestMin =
+          run.peerLanes().stream().mapToInt(peer -> tracker.min(event, peer)).min().orElse(0);
+      if (lowestMin > forgottenByAll) {
+        forgottenByAll = lowestMin;
+        changes.add(new StateChange.Forgotten(event, lowestMin));
+      }
+    }
+  }
+}
