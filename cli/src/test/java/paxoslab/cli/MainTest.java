@@ -310,7 +310,7 @@ class MainTest {
 
     assertThat(lab.run("test", "--solution", quiet.toString(), "--only", "a01")).isEqualTo(1);
 
-    assertThat(lab.out()).contains("FAIL  A01").contains("./lab replay target/lab/A01-1.jsonl");
+    assertThat(lab.out()).contains("FAIL  A01").contains("./lab replay A01 ");
     assertThat(root.resolve("target/lab/A01-1.jsonl")).exists();
     String results = Files.readString(root.resolve("target/lab/results.json"));
     assertThat(JsonParser.parseString(results).getAsJsonObject().get("earned").getAsInt()).isZero();

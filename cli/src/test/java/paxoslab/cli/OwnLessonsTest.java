@@ -61,7 +61,7 @@ class OwnLessonsTest {
     assertThat(lab.out())
         .contains("My lessons\n  ok    X01  Late proposer\n")
         .containsPattern("p0 → p1  accept \\d+ \"a\" +accepted")
-        .containsSubsequence("./lab view target/lab/X01-1.jsonl", "ok    X01")
+        .containsSubsequence("./lab view X01", "ok    X01")
         .doesNotContain("/ 0");
   }
 

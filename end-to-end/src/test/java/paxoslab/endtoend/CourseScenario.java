@@ -112,7 +112,8 @@ abstract class CourseScenario {
     assertThat(draft.earned()).isBetween(1, points - 1);
     assertThat(maven.offeredCommands()).contains("./lab why 1");
     Screen why = student.succeed("./lab why 1");
-    failingRun = why.find("\\./lab view \\S+").substring("./lab view ".length());
+    String failingTest = why.find("\\./lab view \\S+").substring("./lab view ".length());
+    failingRun = failingTest + "-" + why.find("seed \\d+").substring("seed ".length()) + ".jsonl";
     assertThat(why.offeredCommands()).isNotEmpty();
     for (String command : why.offeredCommands()) {
       // With --debug, a replay would wait for a debugger.

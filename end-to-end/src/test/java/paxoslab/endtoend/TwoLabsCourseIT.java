@@ -140,7 +140,7 @@ class TwoLabsCourseIT extends CourseScenario {
   }
 
   private String handedInRun() {
-    return "../submissions/bob/" + failingRun;
+    return "../submissions/bob/target/lab/" + failingRun;
   }
 
   private String failingTest() {

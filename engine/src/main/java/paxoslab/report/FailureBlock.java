@@ -57,11 +57,12 @@ record FailureBlock(RunAgain again, Hints hints, CodeLines code) {
 
       Header.Omitted omitted = omitted(trace.get());
       int at = omitted.events() > 0 ? TraceEvent.NONE : mistake.finding().at();
-      List<String> remarks = new ArrayList<>(again.debug(trace.get(), lesson.id(), seed));
+      String run = again.nameOfRun(lesson, trace.get());
+      List<String> remarks = new ArrayList<>(again.debug(run, lesson.id(), seed));
       omitted.notice().ifPresent(notice -> remarks.add("(" + notice + ")"));
-      told = told.withWatch(again.watch(trace.get(), at)).withDebug(remarks.toArray(String[]::new));
+      told = told.withWatch(again.watch(run, at)).withDebug(remarks.toArray(String[]::new));
       if (again.hasPeers()) {
-        told = told.withVariables(again.vars(trace.get()));
+        told = told.withVariables(again.vars(run));
       }
     }
     return told;

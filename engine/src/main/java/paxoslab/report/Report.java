@@ -417,7 +417,10 @@ public record Report(
     int shown = Math.min(lines.size(), result.passed() ? MOST_STEPS : MOST_FAILED_STEPS);
     int more = lines.size() - shown;
     String watch =
-        traces.apply(result.lesson()).map(trace -> again.watch(trace, TraceEvent.NONE)).orElse("");
+        traces
+            .apply(result.lesson())
+            .map(trace -> again.watch(again.nameOfRun(result.lesson(), trace), TraceEvent.NONE))
+            .orElse("");
     String omitted = more == 0 ? "" : "    (%s)\n".formatted(Phrases.count(more, "earlier row"));
     return "\nWhat happened with seed %d\n%s%s\n\n%s"
         .formatted(

@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import paxoslab.child.SandboxPolicy;
 import paxoslab.child.SandboxPolicy.Trust;
+import paxoslab.runner.LessonMethod;
 import paxoslab.trace.TraceEvent;
 
 /**
@@ -52,19 +53,31 @@ public record RunAgain(
     return named.toString().replace(File.separatorChar, '/');
   }
 
-  /** Shows a run at an event; at its end if the event is {@link TraceEvent#NONE}. */
-  public String watch(Path trace, int at) {
-    String event = at == TraceEvent.NONE ? "" : " --at " + at;
-    return "./lab view " + quoted(name(trace)) + event;
+  /**
+   * The shortest name that the commands accept for the trace of a test's report: the test's id if
+   * it is in the project's {@link TraceFolder}, and otherwise the file.
+   */
+  String nameOfRun(LessonMethod test, Path trace) {
+    Path folder = trace.toAbsolutePath().normalize().getParent();
+    return TraceFolder.of(root).equals(folder) ? test.id() : name(trace);
   }
 
-  public String replay(Path trace) {
-    return "./lab replay " + quoted(name(trace)) + which();
+  /**
+   * Shows a run, by its {@link #name} or {@link #nameOfRun}, at an event; at its end if the event
+   * is {@link TraceEvent#NONE}.
+   */
+  public String watch(String run, int at) {
+    String event = at == TraceEvent.NONE ? "" : " --at " + at;
+    return "./lab view " + quoted(run) + event;
+  }
+
+  public String replay(String run) {
+    return "./lab replay " + quoted(run) + which();
   }
 
   /** Shows the lines and variables of a run's failing step. */
-  public String vars(Path trace) {
-    return "./lab vars " + quoted(name(trace)) + which();
+  public String vars(String run) {
+    return "./lab vars " + quoted(run) + which();
   }
 
   String why() {
@@ -92,23 +105,23 @@ public record RunAgain(
    * @param lesson the lesson of the run
    * @param seed the seed under which it was found
    */
-  List<String> debug(Path trace, String lesson, long seed) {
+  List<String> debug(String run, String lesson, long seed) {
     return hasPeers
-        ? debug(trace)
+        ? debug(run)
         : List.of(
             only(lesson) + " --seed " + seed,
             "(the same test and seed on your own peers; this run used the reference, which you"
                 + " don't have, so you can watch it, but not replay it)");
   }
 
-  /** As {@link #debug(Path, String, long)}, for a user who has everything that it needs. */
-  public List<String> debug(Path trace) {
+  /** As {@link #debug(String, String, long)}, for a user who has everything that it needs. */
+  public List<String> debug(String run) {
     if (trust == Trust.FOREIGN) {
       return List.of(
-          replay(trace) + " --debug " + SandboxPolicy.OPTION,
+          replay(run) + " --debug " + SandboxPolicy.OPTION,
           "(only if you trust this code: a debugger has no sandbox)");
     }
-    return List.of(replay(trace) + " --debug");
+    return List.of(replay(run) + " --debug");
   }
 
   private static String quoted(String path) {

@@ -5,10 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import paxoslab.explore.ShrinkResult;
 import paxoslab.os.HeldFiles;
 import paxoslab.runner.LessonMethod;
@@ -18,6 +20,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceWriter;
 import paxoslab.util.files.Folders;
 import paxoslab.util.files.OutputFolder;
+import paxoslab.util.files.WholeFile;
 import paxoslab.util.files.WrittenFiles;
 
 /**
@@ -29,6 +32,9 @@ public final class TraceFolder {
    * The bytes that the failing runs of one grading share, because a bug may inflate each of them.
    */
   private static final long SHARED_BYTES = 90_000_000;
+
+  /** Has a file for each test with a trace, which names the trace that its report shows. */
+  private static final String LATEST = ".latest";
 
   private final Path directory;
   private long bytesLeft;
@@ -57,6 +63,7 @@ public final class TraceFolder {
    */
   public void put(LessonResult result, boolean all) throws IOException {
     Set<Path> fresh = new HashSet<>();
+    Path shown = null;
     SeedRun told = result.firstFailure().orElse(result.runs().get(0));
     for (SeedRun run : result.runs()) {
       boolean wanted = all || (run == told && !result.passed());
@@ -73,10 +80,12 @@ public final class TraceFolder {
           fresh.add(whole);
         }
         if (run == told) {
+          shown = file;
           written.put(result.lesson().id(), file);
         }
       }
     }
+    recordLatest(result.lesson().id(), shown);
     new WrittenFiles(directory, result.lesson().id()).keepOnly(fresh);
     removePartial(result.lesson());
   }
@@ -100,6 +109,30 @@ public final class TraceFolder {
   /** The trace of the run that a report shows: the failing one, or else the first. */
   public Optional<Path> traceOf(LessonMethod lesson) {
     return Optional.ofNullable(written.get(lesson.id()));
+  }
+
+  /**
+   * The same for the last time that any command ran a test.
+   *
+   * @param id in any letter case
+   */
+  public Optional<Path> latestOf(String id) throws IOException {
+    Path pointer = pointerOf(id);
+    return Files.isRegularFile(pointer)
+        ? Optional.of(directory.resolve(Files.readString(pointer))).filter(Files::isRegularFile)
+        : Optional.empty();
+  }
+
+  private void recordLatest(String id, @Nullable Path trace) throws IOException {
+    if (trace != null) {
+      WholeFile.write(pointerOf(id), trace.getFileName().toString());
+    } else if (Files.exists(pointerOf(id))) {
+      HeldFiles.delete(pointerOf(id));
+    }
+  }
+
+  private Path pointerOf(String id) {
+    return directory.resolve(LATEST).resolve(id.toLowerCase(Locale.ROOT) + ".txt");
   }
 
   /** Removes the temporary files that a killed run left behind. */

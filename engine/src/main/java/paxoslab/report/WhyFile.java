@@ -39,6 +39,7 @@ public record WhyFile(Path file) {
    *
    * @param fullReport the text of the long report
    * @param bugs the explanation of each bug, in the order of the report
+   * @param testsOfBugs for each bug, the id of the test whose run explains it
    * @param failedTests the explanation of each failed test's own run
    * @param testIdsByName the ids of the failed tests, by each lower-case name that a user may type
    *     for them
@@ -49,6 +50,7 @@ public record WhyFile(Path file) {
   private record Content(
       @SerializedName("everything") String fullReport,
       @SerializedName("mistakes") List<SavedExplanation> bugs,
+      List<String> testsOfBugs,
       @SerializedName("lessons") List<SavedExplanation> failedTests,
       Extent extent,
       @SerializedName("ids") Map<String, String> testIdsByName,
@@ -60,6 +62,7 @@ public record WhyFile(Path file) {
       return new Content(
           /* fullReport= */ "",
           /* bugs= */ List.of(),
+          /* testsOfBugs= */ List.of(),
           /* failedTests= */ List.of(),
           new Extent(List.of(), /* notRun= */ 0, process),
           /* testIdsByName= */ Map.of(),
@@ -70,7 +73,8 @@ public record WhyFile(Path file) {
 
     /** Gson sets a missing field to null, whatever its type says. */
     boolean isComplete() {
-      return Stream.of(fullReport, bugs, failedTests, extent, testIdsByName, traceFiles)
+      return Stream.of(
+              fullReport, bugs, testsOfBugs, failedTests, extent, testIdsByName, traceFiles)
           .allMatch(Objects::nonNull);
     }
 
@@ -159,6 +163,7 @@ public record WhyFile(Path file) {
         new Content(
             fullReport,
             explanations(hintsByBug),
+            grading.mistakes().stream().map(bug -> bug.first().lesson().id()).toList(),
             explanations(hintsByTest),
             new Extent(ran, grading.notRun(), process),
             testIdsByName,
@@ -230,6 +235,20 @@ public record WhyFile(Path file) {
       }
     }
     return Optional.empty();
+  }
+
+  /**
+   * Returns the id of the test whose run {@link #revealNextHint} explains for a query; empty if the
+   * report has no such failure.
+   */
+  public Optional<String> testOf(String query) throws IOException {
+    Content content = read().orElse(Content.EMPTY);
+    for (int i = 0; i < content.testsOfBugs.size(); i++) {
+      if (query.equals(String.valueOf(i + 1))) {
+        return Optional.of(content.testsOfBugs.get(i));
+      }
+    }
+    return Optional.ofNullable(content.testIdsByName.get(query.toLowerCase(Locale.ROOT)));
   }
 
   /** Returns the hints up to the next unseen one. If more remain, saves the student's progress. */

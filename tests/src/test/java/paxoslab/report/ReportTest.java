@@ -94,8 +94,8 @@ class ReportTest {
         .contains("  The rule        No two peers report different values as chosen")
         .contains("  Related code    PaxosPeer.java:88; the violation shows after event 1\n")
         .contains("  Shortest run    90 events (the original run; 1 of 2 seeds fails)\n")
-        .contains("  Watch it        ./lab view target/lab/A01-2.jsonl --at 1\n")
-        .contains("  Debug it        ./lab replay target/lab/A01-2.jsonl --debug\n")
+        .contains("  Watch it        ./lab view A01 --at 1\n")
+        .contains("  Debug it        ./lab replay A01 --debug\n")
         .contains("0 of 1 tests passed  0 / 5\n");
   }
 
@@ -545,18 +545,20 @@ class ReportTest {
     RunAgain submission = new RunAgain(ROOT, ROOT, "ada.zip");
     Path trace = Path.of("/my lab/target/lab/A01-2.jsonl");
 
-    assertThat(elsewhere.watch(trace, 7))
+    assertThat(elsewhere.watch(elsewhere.name(trace), 7))
         .isEqualTo(
             "./lab view \"%s\" --at 7"
                 .formatted(trace.toAbsolutePath().toString().replace('\\', '/')));
-    assertThat(elsewhere.debug(trace).get(0)).endsWith("/my lab/target/lab/A01-2.jsonl\" --debug");
-    assertThat(submission.debug(ROOT.resolve("t.jsonl")).get(0))
+    assertThat(elsewhere.debug(elsewhere.name(trace)).get(0))
+        .endsWith("/my lab/target/lab/A01-2.jsonl\" --debug");
+    assertThat(submission.debug(submission.name(ROOT.resolve("t.jsonl"))).get(0))
         .isEqualTo("./lab replay t.jsonl --solution ada.zip --debug");
-    assertThat(new RunAgain(ROOT, ROOT, "Bo's $(id)").replay(ROOT.resolve("t.jsonl")))
+    assertThat(
+            new RunAgain(ROOT, ROOT, "Bo's $(id)").replay(submission.name(ROOT.resolve("t.jsonl"))))
         .as("a shell takes the name as it is")
         .isEqualTo("./lab replay t.jsonl --solution " + Shell.ofProcess().path("Bo's $(id)"));
     RunAgain onOthers = new RunAgain(ROOT, ROOT, "skeleton").onPeersOf("reference");
-    assertThat(onOthers.debug(ROOT.resolve("t.jsonl")).get(0))
+    assertThat(onOthers.debug(submission.name(ROOT.resolve("t.jsonl"))).get(0))
         .isEqualTo("./lab replay t.jsonl --solution skeleton --base reference --debug");
   }
 

@@ -203,6 +203,7 @@ record ExploreText(
    * and the commands that view and debug it. The hint level limits how much is revealed.
    */
   Explanation explainFailure(FailingRun run, RunAgain rerunCommands, Hints hints, CodeLines code) {
+    String file = rerunCommands.name(run.file());
     Trace original = run.original().trace();
     Trace shrunk = run.shrunk().trace();
     Finding finding = run.finding();
@@ -220,9 +221,9 @@ record ExploreText(
         .withCode(code::codeAt)
         .withRun(length)
         .withWholeStory()
-        .withWatch(rerunCommands.watch(run.file(), finding.at()))
-        .withVariables(rerunCommands.vars(run.file()))
-        .withDebug(rerunCommands.replay(run.file()), "(exactly this run, every time)")
+        .withWatch(rerunCommands.watch(file, finding.at()))
+        .withVariables(rerunCommands.vars(file))
+        .withDebug(rerunCommands.replay(file), "(exactly this run, every time)")
         .at(hints);
   }
 

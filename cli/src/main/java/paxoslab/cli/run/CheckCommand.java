@@ -8,6 +8,7 @@ import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LabCommand;
 import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Progress;
+import paxoslab.cli.common.ReportOption;
 import paxoslab.cli.common.UserError;
 import paxoslab.history.History;
 import paxoslab.history.HistoryReader;
@@ -22,6 +23,7 @@ import paxoslab.trace.JsonLines;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -34,7 +36,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Examples:",
-      "  ./lab check target/lab/A07-42.jsonl",
+      "  ./lab check A07",
       "  ./lab check run.jsonl.gz --json",
       "  ./lab check history.jsonl --configurations 10000000",
       "",
@@ -45,8 +47,13 @@ import picocli.CommandLine.Parameters;
       "linearizable, or the trace is cut short."
     })
 public final class CheckCommand extends LabCommand {
-  @Parameters(paramLabel = "FILE", description = "A trace or a history (.jsonl or .jsonl.gz).")
+  @Parameters(
+      paramLabel = "FILE",
+      description =
+          "A trace or a history (.jsonl or .jsonl.gz), or a problem's number or a test's id.")
   private Path file;
+
+  @Mixin private ReportOption reportOption = new ReportOption();
 
   @Option(names = "--json", description = "Print the violations as JSON.")
   private boolean json;
@@ -62,7 +69,7 @@ public final class CheckCommand extends LabCommand {
 
   @Override
   public Integer call() throws IOException {
-    Path path = file(file);
+    Path path = reportOption.storedRuns(root()).trace(file, file(file));
     // Opened once: what comes through a pipe can't be read again.
     try (JsonLines lines = JsonLines.open(path)) {
       return switch (lines.format().orElse("")) {

@@ -81,7 +81,8 @@ final class ClusterRunText {
     if (findings.status() == ExitStatus.FAILED && restartWithoutState.isPresent()) {
       text += lostStateNote(trace, restartWithoutState.get());
     }
-    return text + "\n  %s\n".formatted(rerunCommands.watch(traceFile, eventToShow));
+    return text
+        + "\n  %s\n".formatted(rerunCommands.watch(rerunCommands.name(traceFile), eventToShow));
   }
 
   private static Optional<Finding> firstBrokenPromise(Trace trace) {

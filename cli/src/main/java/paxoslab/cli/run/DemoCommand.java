@@ -104,8 +104,8 @@ public final class DemoCommand extends LabCommand {
     SeedRun wrong = failed.firstFailure().orElseThrow();
     TraceWriter.write(right(), play(reference, failed.lesson(), wrong.seed()));
     int at = failed.told().flatMap(Trace::failure).map(Finding::at).orElseThrow();
-    print("\n  " + rerunCommands("").watch(right(), TraceEvent.NONE) + "\n");
-    print("  " + rerunCommands("").watch(wrong(), at) + "\n");
+    print("\n  " + rerunCommands("").watch(surroundings().named(right()), TraceEvent.NONE) + "\n");
+    print("  " + rerunCommands("").watch(surroundings().named(wrong()), at) + "\n");
     return show(at);
   }
 

@@ -73,7 +73,9 @@ final class RunReplayCommand extends LabCommand {
     } catch (BrokenFrameException _) {
       throw new UserError(
           "the steps in %s can't be read; %s still shows the trace, and a new run can be replayed"
-              .formatted(folder, rerunCommands("skeleton").watch(file, TraceEvent.NONE)));
+              .formatted(
+                  folder,
+                  rerunCommands("skeleton").watch(surroundings().named(file), TraceEvent.NONE)));
     }
     if (outcome.turns() == 0) {
       throw new UserError(

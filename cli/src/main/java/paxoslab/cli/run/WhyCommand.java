@@ -2,24 +2,18 @@ package paxoslab.cli.run;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.LabCommand;
-import paxoslab.cli.common.LessonChoice;
+import paxoslab.cli.common.ReportOption;
 import paxoslab.cli.common.SandboxOption;
-import paxoslab.cli.common.UserError;
+import paxoslab.cli.common.StoredRuns;
 import paxoslab.debug.DebugException;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Hints;
-import paxoslab.report.ScoredBug;
 import paxoslab.report.Shell;
 import paxoslab.report.WhyFile;
-import paxoslab.runner.ExplorationTests;
-import paxoslab.runner.LessonMethod;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SolutionName;
@@ -29,7 +23,6 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
-import paxoslab.util.Phrases;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -77,35 +70,17 @@ public final class WhyCommand extends LabCommand {
       description = "Also list the lines that ran at the failure, with their variables.")
   private boolean showCode;
 
-  /** Set by {@code ./lab test --watch}, which keeps its report in a separate file. */
-  @Option(names = "--report", hidden = true, description = "The report of one --watch.")
-  private @Nullable Path reportFile;
-
   @Mixin private SandboxOption sandbox = new SandboxOption();
+
+  @Mixin private ReportOption reportOption = new ReportOption();
 
   @Override
   public Integer call() throws IOException {
-    WhyFile file = reportFile == null ? WhyFile.in(output()) : new WhyFile(reportFile);
-    // Which tests the report covers, and whether they are still running.
-    WhyFile.Extent extent =
-        file.extent()
-            .orElseThrow(() ->
-                new UserError(
-                    "there is no report; ./lab test writes one as soon as your code compiles"));
-    String fullReport = file.fullReport().orElse("");
-    if (fullReport.isEmpty()) {
-      throw new UserError(
-          extent.isRunning()
-              ? "the tests are still running, and have reported no problem yet"
-              : "the last grading was interrupted before it reported anything");
-    }
+    StoredRuns runs = reportOption.storedRuns(root());
+    runs.requireReport();
+    WhyFile file = runs.report();
     Optional<String> incompleteNotice = file.incompleteNotice();
-    boolean hasProblems = file.hasProblems();
-    String text =
-        problem.isEmpty()
-            ? fullReport
-            : file.revealNextHint(problem, this::describeFailingStep)
-                .orElseThrow(() -> noSuchProblem(hasProblems, extent));
+    String text = problem.isEmpty() ? file.fullReport().orElseThrow() : explainProblem(runs);
     String shown = palette().adapted(text); // Removes the saved colours if the output has none.
     print(incompleteNotice.map(reason -> reason + "\n\n" + shown.stripLeading()).orElse(shown));
     if (file.tested().filter(this::hasChanged).isPresent()) {
@@ -114,11 +89,21 @@ public final class WhyCommand extends LabCommand {
     return ExitStatus.PASSED;
   }
 
+  private String explainProblem(StoredRuns runs) throws IOException {
+    Optional<String> test = runs.report().testOf(problem);
+    if (test.isEmpty()) {
+      throw runs.noSuchProblem(problem);
+    }
+    return runs.report()
+        .revealNextHint(problem, (hints, trace) -> describeFailingStep(hints, trace, test.get()))
+        .orElseThrow();
+  }
+
   /**
    * Replays a trace with the solution that it names, and returns what follows the explanation: the
    * code that ran at the failure, or the last changes of the fields that this code read.
    */
-  private String describeFailingStep(String explanation, Path file) {
+  private String describeFailingStep(String explanation, Path file, String testId) {
     try {
       Trace whole = TraceReader.read(file).trace();
       Trace trace = !showCode && stallsEarly(whole) ? beginning(whole) : upToTheViolation(whole);
@@ -132,8 +117,7 @@ public final class WhyCommand extends LabCommand {
       Debuggers.Options asRecorded =
           new Debuggers.Options(
               /* solution= */ null, /* base= */ null, /* child= */ false, Hints.FULL);
-      String command =
-          "./lab vars " + Shell.ofProcess().path(surroundings().named(file)) + sandbox.suffix();
+      String command = "./lab vars " + Shell.ofProcess().path(testId) + sandbox.suffix();
       WhyReport report =
           new WhyReport(trace, Debuggers.open(trace, asRecorded, sandbox.policy(root())), command);
       if (!showCode) {
@@ -202,39 +186,5 @@ public final class WhyCommand extends LabCommand {
     } catch (SolutionException _) {
       return true;
     }
-  }
-
-  /** Returns an error that says why the report has no entry for the requested problem. */
-  private UserError noSuchProblem(boolean hasProblems, WhyFile.Extent extent) {
-    if (ExplorationTests.isExplorationId(problem.toLowerCase(Locale.ROOT))) {
-      return new UserError(
-          "./lab explore made that run, and prints its whole report; ./lab view shows the run");
-    }
-    if (extent.isRunning()) {
-      return new UserError(
-          "the tests are still running, and have not reported " + problem + " yet");
-    }
-    if (Character.isDigit(problem.charAt(0))) {
-      return new UserError(
-          "there is no problem "
-              + problem
-              + "; "
-              + (hasProblems ? "./lab why lists all" : describePassedTests(extent)));
-    }
-    List<LessonMethod> matches = LessonChoice.of(root(), List.of(problem)); // rejects an unknown id
-    if (matches.size() > 1) {
-      return new UserError(
-          problem + " stands for several tests; name one, such as " + matches.getFirst().id());
-    }
-    boolean notRun = !extent.ran().contains(matches.getFirst().id());
-    return new UserError(
-        "%s %s in the last grading; ./lab test --only %1$s runs it"
-            .formatted(problem, notRun ? "didn't run" : "didn't fail"));
-  }
-
-  private static String describePassedTests(WhyFile.Extent extent) {
-    return "the last grading ran %s, which passed: %s"
-        .formatted(
-            Phrases.count(extent.ran().size(), "test"), ScoredBug.formatTestIds(extent.ran()));
   }
 }

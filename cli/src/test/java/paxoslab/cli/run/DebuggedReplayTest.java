@@ -68,18 +68,11 @@ class DebuggedReplayTest {
     Path peer =
         lab.solution("peer", Map.of("PaxosPeer.java", GoodPeer.source().replace(check, "")));
     lab.run("test", "--only", "B05", "--solution", peer.toString());
-    String trace =
-        Pattern.compile("target/lab/B05-\\d+\\.jsonl")
-            .matcher(lab.out())
-            .results()
-            .findFirst()
-            .orElseThrow()
-            .group();
     Files.writeString(
         peer.resolve("PaxosPeer.java"), GoodPeer.source().replace(check, "env.log(\"x\");"));
 
     CompletableFuture<Integer> status =
-        CompletableFuture.supplyAsync(() -> lab.run("replay", trace, "--debug"));
+        CompletableFuture.supplyAsync(() -> lab.run("replay", "B05", "--debug"));
     Matcher portMatch = instructions(lab, status);
 
     assertThat(stops(attached(portMatch.group(2)), Breakpoint.class.getName(), 2, "atEvent"))

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +23,6 @@ class EditAndReplayTest {
   @TempDir private static Path root;
   private static Lab lab;
   private static Path peer;
-  private static String trace;
 
   @BeforeAll
   static void fail() throws IOException {
@@ -32,13 +30,6 @@ class EditAndReplayTest {
     Path solution = lab.solution("peer", Map.of("PaxosPeer.java", BROKEN));
     peer = solution.resolve("PaxosPeer.java");
     assertThat(lab.run("test", "--only", "B05", "--solution", solution.toString())).isEqualTo(1);
-    trace =
-        Pattern.compile("target/lab/B05-\\d+\\.jsonl")
-            .matcher(lab.out())
-            .results()
-            .findFirst()
-            .orElseThrow()
-            .group();
   }
 
   @Test
@@ -59,15 +50,15 @@ class EditAndReplayTest {
     Files.writeString(
         peer, BROKEN.replace(WRONG, "System.out.println(\"np \" + slot.np); " + WRONG));
 
-    assertThat(lab.run("replay", trace)).as(lab.out()).isZero();
+    assertThat(lab.run("replay", "B05")).as(lab.out()).isZero();
     assertThat(lab.out()).containsPattern("(?m)^\\+ +[\\d.]+ ms  p\\d: np \\d+$");
   }
 
   @Test
   void eventToStopAtMustExistAndNeedsADebugger() {
-    assertThat(lab.run("replay", trace, "--debug", "--at", "99999")).isEqualTo(2);
+    assertThat(lab.run("replay", "B05", "--debug", "--at", "99999")).isEqualTo(2);
     assertThat(lab.err()).contains("no event 99999");
-    assertThat(lab.run("replay", trace, "--at", "0")).isEqualTo(2);
+    assertThat(lab.run("replay", "B05", "--at", "0")).isEqualTo(2);
     assertThat(lab.err()).contains("--debug");
   }
 }

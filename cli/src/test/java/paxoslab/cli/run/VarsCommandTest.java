@@ -58,9 +58,9 @@ class VarsCommandTest {
   @Test
   void theReportOffersTheCommandWhichShowsStepsHistoriesAndLines() throws IOException {
     fail();
-    assertThat(lab.out()).contains("./lab vars " + TRACE + "\n");
+    assertThat(lab.out()).contains("./lab vars A01\n");
 
-    assertThat(lab.run("vars", TRACE)).isZero();
+    assertThat(lab.run("vars", "1")).isZero();
     assertThat(lab.out()).contains(BUG, "seq = 0", "max -1 → 1").doesNotContain("Note:");
     assertThat(lab.out().lines()).allMatch(line -> line.length() <= 80);
 
@@ -108,7 +108,7 @@ class VarsCommandTest {
     assertThat(lab.run("vars", TRACE, "boxes[0].count")).isZero();
     assertThat(lab.out()).contains("boxes[0].count 1 → 0");
     assertThat(lab.run("why", "1", "--code")).isZero();
-    assertThat(lab.out()).contains(TRACE + " --no-sandbox \"boxes[0].count\"\n");
+    assertThat(lab.out()).contains("vars A01 --no-sandbox \"boxes[0].count\"\n");
     assertThat(lab.run("vars", TRACE, "--hints", "none")).isZero();
     assertThat(lab.out()).doesNotContain("./lab vars " + TRACE);
   }

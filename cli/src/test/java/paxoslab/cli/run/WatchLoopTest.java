@@ -172,7 +172,7 @@ class WatchLoopTest {
         "./lab test --only A03",
         "1",
         ".\\lab vars \"target/lab/A03-1.jsonl\"",
-        "./lab replay target/lab/A03-1.jsonl",
+        "./lab replay 1",
         "",
         "1",
         "q");

@@ -9,6 +9,8 @@ import java.util.concurrent.Callable;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.Progress;
+import paxoslab.cli.common.ReportOption;
+import paxoslab.cli.common.StoredRuns;
 import paxoslab.cli.common.UserError;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.CourseException;
@@ -34,6 +36,7 @@ import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.source.CourseHints;
 import paxoslab.visualizer.playback.source.RunSources;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -54,11 +57,11 @@ import picocli.CommandLine.Spec;
       "  .shiviz     a log for ShiViz",
       "",
       "Examples:",
-      "  ./lab export target/lab/A07-42.jsonl --to a07.png --at 11",
-      "  ./lab export target/lab/A07-42.jsonl --to a07.html",
-      "  ./lab export target/lab/A07-42.jsonl --to bug.html --story",
-      "  ./lab export target/lab/A07-42.jsonl --to a07.gif --from 20 --until 51",
-      "  ./lab export target/lab/A07-42.jsonl --to ring.gif --cluster",
+      "  ./lab export A07 --to a07.png --at 11",
+      "  ./lab export 1 --to problem.html",
+      "  ./lab export A07 --to bug.html --story",
+      "  ./lab export A07 --to a07.gif --from 20 --until 51",
+      "  ./lab export A07 --to ring.gif --cluster",
       "",
       "A .gif has at most 300 steps, and an .html page 1,000 steps and 1,000 events.",
       "Of a longer run they show those around --at, else around the violation, else the",
@@ -67,8 +70,10 @@ import picocli.CommandLine.Spec;
 final class ExportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
 
-  @Parameters(paramLabel = "TRACE", description = "A trace (.jsonl or .jsonl.gz).")
-  private Path trace;
+  @Parameters(paramLabel = "RUN", description = StoredRuns.HELP)
+  private Path namedRun;
+
+  @Mixin private ReportOption reportOption = new ReportOption();
 
   @Option(
       names = "--to",
@@ -170,6 +175,7 @@ final class ExportCommand implements Callable<Integer> {
       int wide = width != null ? width : gif ? 1280 : SnapshotOptions.DEFAULT.width();
       int high = height != null ? height : gif ? 720 : SnapshotOptions.DEFAULT.height();
       SnapshotOptions options = new SnapshotOptions(at, wide, high, theme(), range, millis);
+      Path trace = reportOption.storedRuns(ProjectRoot.ofProcess()).trace(namedRun, namedRun);
       TraceFile file = TraceFile.open(trace);
       file.problems().forEach(this::warn);
       Notes notes = Notes.of(trace, file);
@@ -202,7 +208,8 @@ final class ExportCommand implements Callable<Integer> {
   private void refuseWhatIsNotThere(Trace run) {
     int last = run.events().isEmpty() ? at : run.events().size() - 1;
     if (at != TraceEvent.NONE && (at < 0 || at > last)) {
-      throw new UserError("there is no event %d in %s; the last is %d".formatted(at, trace, last));
+      throw new UserError(
+          "there is no event %d in %s; the last is %d".formatted(at, namedRun, last));
     }
     Path directory = to.toAbsolutePath().getParent();
     if (directory != null && !Files.isDirectory(directory)) {

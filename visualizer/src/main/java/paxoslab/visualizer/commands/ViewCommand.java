@@ -20,7 +20,9 @@ import javafx.beans.InvalidationListener;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.HeldErrorOutput;
+import paxoslab.cli.common.ReportOption;
 import paxoslab.cli.common.SandboxOption;
+import paxoslab.cli.common.StoredRuns;
 import paxoslab.cli.common.UserError;
 import paxoslab.config.ProjectRoot;
 import paxoslab.explore.LiveRun;
@@ -59,7 +61,8 @@ import picocli.CommandLine.Spec;
       "run between the ring and the space-time diagram.",
       "",
       "Examples:",
-      "  ./lab view target/lab/A07-42.jsonl --at 11",
+      "  ./lab view 1",
+      "  ./lab view A07 --at 11",
       "  ./lab view --cluster",
       "  ./lab view --cluster --lab raft --peers 3",
       "  ./lab view appeal.jsonl.gz --solution submissions/ada.zip",
@@ -71,8 +74,8 @@ final class ViewCommand implements Callable<Integer> {
 
   @Parameters(
       arity = "0..1",
-      paramLabel = "TRACE",
-      description = "A trace (.jsonl or .jsonl.gz), or a page (.html) that was exported.")
+      paramLabel = "RUN",
+      description = StoredRuns.HELP + " An exported page (.html) opens too.")
   private @Nullable Path trace;
 
   @Option(names = "--at", paramLabel = "EVENT", description = "Start at the event with this id.")
@@ -92,13 +95,13 @@ final class ViewCommand implements Callable<Integer> {
 
   @Option(
       names = "--live",
-      description = "Start a run by hand with new peers, or continue the live run of TRACE.")
+      description = "Start a run by hand with new peers, or continue the live run of RUN.")
   private boolean live;
 
   @Option(
       names = "--cluster",
       description =
-          "Show the servers on a ring: those of TRACE, or new ones of --lab that you control."
+          "Show the servers on a ring: those of RUN, or new ones of --lab that you control."
               + " Without either, choose a lab in the window.")
   private boolean cluster;
 
@@ -131,6 +134,8 @@ final class ViewCommand implements Callable<Integer> {
 
   @Mixin private SandboxOption sandbox = new SandboxOption();
 
+  @Mixin private ReportOption reportOption = new ReportOption();
+
   private final Map<String, String> environment;
 
   ViewCommand(Map<String, String> environment) {
@@ -139,7 +144,8 @@ final class ViewCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Path run = trace == null ? null : readableAgain(trace);
+    StoredRuns runs = reportOption.storedRuns(ProjectRoot.ofProcess());
+    Path run = trace == null ? null : readableAgain(runs.trace(trace, trace));
     refuseWhatCannotBe(run);
     if (!screen()) {
       throw new UserError("there is no screen (DISPLAY is not set)" + remedy());
@@ -295,7 +301,7 @@ final class ViewCommand implements Callable<Integer> {
     if ((live || cluster) && trace == null) {
       return "; without one, ./lab explore runs schedules, and ./lab test runs tests";
     }
-    String file = trace == null ? "TRACE" : Shell.ofProcess().path(trace);
+    String file = trace == null ? "RUN" : Shell.ofProcess().path(trace);
     return "; %s instead: ./lab export %s --to %s".formatted(alternative, file, exportedFile);
   }
 

@@ -10,7 +10,7 @@
  * visualizer.playback.source}, {@code visualizer.release}, {@code visualizer.view}.
  *
  * <pre>{@code
- * ./lab view target/lab/A07-42.jsonl --at 11
+ * ./lab view A07 --at 11
  * }</pre>
  */
 package paxoslab.visualizer.commands;

@@ -366,10 +366,10 @@ class CommandsTest {
     String export = new CommandLine(new ExportCommand()).getUsageMessage();
     assertThat(view + export)
         .contains(
-            "./lab view target/lab/A07-42.jsonl --at 11",
+            "./lab view A07 --at 11",
             "--solution",
             "./lab view --live --peers 5 --solution reference",
             "./lab view --live --without promise-kept",
-            "./lab export target/lab/A07-42.jsonl");
+            "./lab export A07");
   }
 }
