@@ -17,7 +17,7 @@ public record Claim(Kind kind, List<Vote> votes, List<Integer> events) {
     REJECTED,
     /** Acceptors get a request that they have handled before. */
     REPEATED,
-    /** These are all the promises that have reached the proposer. */
+    /** These are all the promises that have reached the proposer, and its own if that is known. */
     COUNTED,
     /** With these promises, the proposer begins phase 2. */
     PROPOSED,

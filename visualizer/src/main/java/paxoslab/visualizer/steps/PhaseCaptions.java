@@ -13,11 +13,13 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
+import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Proposers;
+import paxoslab.visualizer.playback.ballots.Tally;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.narration.MessageLabel;
@@ -124,8 +126,8 @@ final class PhaseCaptions {
       case REJECTED -> rejection(claim, voters, isFirst);
       case REPEATED ->
           subject(voters, "get") + " " + owner(voters) + name + " again" + delay(claim);
-      case COUNTED -> isFirst ? promiseCount(voters.size()) : receivedPromises(voters);
-      case PROPOSED, ADOPTED -> proposal(claim.events().getFirst(), voters.size());
+      case COUNTED -> isFirst ? promiseCount() : receivedPromises();
+      case PROPOSED, ADOPTED -> proposal(claim.events().getFirst());
       case MAJORITY -> majority(claim.events().getFirst(), voters);
       case MINORITY -> grant(claim, voters) + ", which is no majority";
       case ARRIVED ->
@@ -226,46 +228,53 @@ final class PhaseCaptions {
             : label(claim.votes().getFirst().value()) + inBallot());
   }
 
-  private boolean hidesOwnVote() {
-    return proposers.needed(send) < votes.quorum();
+  private Tally promises() {
+    return proposers.tally(send, action.index());
   }
 
-  private String count(int promises) {
-    return (promises == 0 ? "no" : String.valueOf(promises))
-        + (promises == 1 ? " promise" : " promises")
-        + (hidesOwnVote() ? " from others" : "");
-  }
-
-  private String need() {
-    return "needs " + proposers.needed(send) + (hidesOwnVote() ? " besides its own" : "");
-  }
-
-  private String verdict(int promises) {
-    if (promises < proposers.needed(send)) {
-      return ", and " + need();
+  private String count(Tally promises) {
+    String count =
+        promises.count() == 0 ? "no promises" : Phrases.count(promises.count(), "promise");
+    if (promises.voters().equals(List.of(action.lane())) && promises.quorum() > 1) {
+      return "only its own promise";
     }
-    return (promises >= votes.quorum() ? ", a majority" : ", enough with its own")
+    return promises.mayLackOwn() ? count + " from others" : count;
+  }
+
+  private static String need(Tally promises) {
+    return "needs " + promises.needed() + (promises.mayLackOwn() ? " besides its own" : "");
+  }
+
+  private String verdict(Tally promises) {
+    if (promises.count() < promises.needed()) {
+      return ", and " + need(promises);
+    }
+    return (promises.count() >= promises.quorum() ? ", a majority" : ", enough with its own")
         + (proposers.firstAccept(send) < 0 ? ", but sends no accept" : "");
   }
 
-  private String receivedPromises(List<Integer> voters) {
-    String from = voters.isEmpty() ? "" : " (" + names(voters) + ")";
-    return sender + " has received " + count(voters.size()) + from + verdict(voters.size());
+  private String receivedPromises() {
+    Tally promises = promises();
+    boolean namesVoters = promises.voters().stream().anyMatch(lane -> lane != action.lane());
+    String from = namesVoters ? " (" + names(promises.voters()) + ")" : "";
+    return sender + " has received " + count(promises) + from + verdict(promises);
   }
 
-  private String promiseCount(int promises) {
+  private String promiseCount() {
+    Tally promises = promises();
     return "%s has %s for ballot %d%s"
         .formatted(sender, count(promises), ballot, verdict(promises));
   }
 
   /** Describes how a proposer begins phase 2. */
-  private String proposal(int accept, int promises) {
+  private String proposal(int accept) {
+    Tally promises = promises();
     Object value = run.matter().value(accept);
     List<Object> ownValues = proposers.ownValues(accept);
     PrepareReply ignored = proposers.ignoredReport(accept).orElse(null);
-    if (promises < proposers.needed(send)) {
+    if (promises.count() < promises.needed()) {
       return "%s begins phase 2 with %s for ballot %d, but %s"
-          .formatted(sender, count(promises), ballot, need());
+          .formatted(sender, count(promises), ballot, need(promises));
     } else if (ignored != null) {
       return "%s proposes %s, although a promise reports %s from ballot %d"
           .formatted(sender, label(value), label(ignored.va()), ignored.na());
@@ -273,7 +282,7 @@ final class PhaseCaptions {
       return (hasTimedOut(accept)
               ? "at %s, %s begins phase 2; ".formatted(time(accept), sender)
               : "")
-          + promiseCount(promises);
+          + promiseCount();
     }
     String change =
         "%s instead of %s for ballot %d"

@@ -18,6 +18,7 @@ import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Proposers;
+import paxoslab.visualizer.playback.ballots.Tally;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
@@ -131,7 +132,11 @@ final class PhaseClaims {
   }
 
   private List<Vote> promises() {
-    return grantsIn(proposers.promises(exchange.start(), end));
+    return grantsOf(tally().voters());
+  }
+
+  private Tally tally() {
+    return proposers.tally(exchange.start(), end);
   }
 
   private List<Vote> cast(Predicate<Vote> which) {
@@ -188,7 +193,7 @@ final class PhaseClaims {
         add(Kind.MISSED, List.of(), ends(requests().filter(this::isLostByChance)));
       }
     } else {
-      boolean fails = counts && since < 0 && grants.size() < proposers.needed(exchange.start());
+      boolean fails = counts && since < 0 && grants.size() < tally().needed();
       add(fails ? Kind.MINORITY : Kind.GRANTED, granted, List.of());
     }
     if (dropped.isEmpty()) {
@@ -218,7 +223,7 @@ final class PhaseClaims {
         !hasCrashed
             && !granted.isEmpty()
             && grants.size() >= votes.quorum()
-            && count.votes().size() < proposers.needed(exchange.start());
+            && tally().count() < tally().needed();
     if ((counts || seemsWon) && !beginsWithCount && exchange.phase() == Phase.PREPARE) {
       claims.add(count);
     }
@@ -228,7 +233,9 @@ final class PhaseClaims {
   private boolean completesPromises() {
     List<Arrow> promises = proposers.promises(exchange.start(), end);
     int needed = proposers.needed(exchange.start());
-    return needed > 0 && promises().size() >= needed && isTold(promises.get(needed - 1).end());
+    return needed > 0
+        && grantsIn(promises).size() >= needed
+        && isTold(promises.get(needed - 1).end());
   }
 
   /** The votes that this step loses, unless the reply to a duplicate has brought them. */

@@ -15,8 +15,11 @@ import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.ReplyCounts;
+import paxoslab.visualizer.playback.ballots.Tally;
 import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.narration.VoteTally;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.wire.Brief;
@@ -193,11 +196,7 @@ record ReplyCaptions(Timeline run) {
     MessageLabel requestLabel = MessageLabel.of(request, run);
     List<Arrow> votes =
         ReplyCounts.positiveReplies((TraceEvent.Send) run.event(request.start()), index, run);
-    int peerCount = run.group(reply.to()).map(Header.Group::nodes).orElse(run.peerLanes()).size();
-    String tally =
-        2 * votes.size() > peerCount
-            ? ": a majority"
-            : ": %d of %d, needs %d".formatted(votes.size(), peerCount, peerCount / 2 + 1);
+    Tally tally = Proposers.of(run).tally(request.start(), index);
     List<Integer> voters = votes.stream().map(Arrow::from).toList();
     boolean promise = reply.phase() == Phase.PREPARE;
     StringBuilder text =
@@ -206,7 +205,7 @@ record ReplyCaptions(Timeline run) {
     text.append(promise ? " promised" : " accepted " + requestLabel.value() + " at")
         .append(" ballot ")
         .append(requestLabel.ballot());
-    text.append(tally);
+    text.append(tallySuffix(tally, voters.size(), reply.to()));
     Map<String, List<Integer>> reports = new LinkedHashMap<>();
     for (Arrow vote : votes) {
       if (run.bringsValue(vote.start())) {
@@ -219,6 +218,19 @@ record ReplyCaptions(Timeline run) {
     reports.forEach((report, lanes) ->
         text.append("; %s had accepted %s".formatted(StepCaptions.listNames(lanes, run), report)));
     return text.toString();
+  }
+
+  private String tallySuffix(Tally tally, int replies, int proposer) {
+    if (tally.count() >= tally.quorum()) {
+      return tally.count() > replies ? ": a majority with its own vote" : ": a majority";
+    } else if (tally.mayLackOwn()) {
+      return tally.count() < tally.needed()
+          ? "; it needs %d besides its own".formatted(tally.needed())
+          : ": enough with its own vote";
+    }
+    return tally.count() > replies
+        ? StepCaptions.tallySuffix(tally.count(), proposer, run)
+        : ": " + VoteTally.describe(tally.count(), proposer, run);
   }
 
   /**

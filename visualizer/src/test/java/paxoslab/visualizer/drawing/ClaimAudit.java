@@ -3,6 +3,7 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -151,12 +152,18 @@ final class ClaimAudit {
                     && message.from() == run.lane(send)
                     && run.carries(send).equals(run.carries(message.start()))
                     && !isRejected(message));
+    Set<Integer> promisers = new HashSet<>(voters(send, TraceEvent.DeliverReply.class));
+    claim.votes().stream()
+        .filter(vote -> vote.arrival() < 0)
+        .forEach(own -> promisers.add(own.acceptor()));
     boolean holds =
         switch (claim.kind()) {
-          case COUNTED -> lanes.equals(voters(send, TraceEvent.DeliverReply.class));
+          case COUNTED -> lanes.equals(promisers);
           case PROPOSED ->
-              lanes.equals(voters(send, TraceEvent.DeliverReply.class))
-                  && (!passes || 2 * (lanes.size() + (asksItself ? 0 : 1)) > peers);
+              lanes.equals(promisers)
+                  && (!passes
+                      || 2 * (lanes.size() + (asksItself || lanes.contains(run.lane(send)) ? 0 : 1))
+                          > peers);
           case MAJORITY ->
               lanes.containsAll(voters(send, TraceEvent.Reply.class)) && 2 * lanes.size() > peers;
           case MINORITY ->
@@ -355,9 +362,22 @@ final class ClaimAudit {
         .filter(last -> diagram.gaps().stream().noneMatch(gap -> gap.after() > last.place()))
         .ifPresent(last ->
             require(
-                last.ballot() == table(lane).np(),
+                last.ballot() == table(lane).np() || hasUndrawnOwnVote(lane),
                 "has another promise in the table than on its lane",
                 lane));
+  }
+
+  /** An own vote gets its box with its request, which may wait for the disk or never leave. */
+  private boolean hasUndrawnOwnVote(int lane) {
+    Votes votes = Votes.of(run);
+    Stream<Vote> unsent =
+        IntStream.rangeClosed(0, now).mapToObj(votes::unsentAt).flatMap(List::stream);
+    return Stream.concat(votes.boxesInForce(instance, lane, now).stream(), unsent)
+        .filter(vote -> vote.acceptor() == lane && vote.instance() == instance)
+        .anyMatch(vote ->
+            vote.isUnknown()
+                ? table(lane).isPromiseUnknown()
+                : vote.arrival() < 0 && vote.index() > now && vote.ballot() == table(lane).np());
   }
 
   /** The event at which a peer has last lost its memory; -1 if it never has. */

@@ -36,6 +36,7 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -214,16 +215,25 @@ class CorrectPeersReplayTest {
 
   @Test
   void anOwnVoteThatNothingShowsIsMarkedAsUnknown() {
-    Timeline run = new Timeline(Runs.of("S04", solution("durable/direct"), 18339));
-    Step step = Steps.all(run, RunSources.NONE).get(3);
+    Timeline run = new Timeline(Runs.of("D11", solution("peers/learnearly"), 88898));
+    Vote unknown =
+        IntStream.range(0, run.size())
+            .mapToObj(Votes.of(run)::boxesOf)
+            .flatMap(List::stream)
+            .filter(vote -> vote.isUnknown() && vote.instance() == 0)
+            .findFirst()
+            .orElseThrow();
+    Step step = stepAt(unknown.place(), run);
     DiagramLayout layout =
         new Diagram(run, ImagePainter.measure())
             .layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
 
     assertThat(layout.drawing().marks(Mark.Words.class))
         .map(Mark.Words::text)
-        .contains("5?", "8?")
-        .doesNotContain("6?", "7?", "9?");
+        .contains(unknown.ballot() + "?");
+    assertThat(Acceptors.of(run).at(unknown.place(), 0, unknown.acceptor()).isPromiseUnknown())
+        .isTrue();
+    assertThat(Proposers.of(run).tally(unknown.place(), unknown.place()).mayLackOwn()).isTrue();
   }
 
   @Test

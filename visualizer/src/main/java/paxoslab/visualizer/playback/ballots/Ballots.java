@@ -2,9 +2,11 @@ package paxoslab.visualizer.playback.ballots;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import paxoslab.api.AcceptArgs;
@@ -32,7 +34,12 @@ final class Ballots {
   /** The rounds, by the id of their first request. */
   private final Map<Integer, Round> rounds = new LinkedHashMap<>();
 
+  /** The votes that have a reply. */
+  private final List<Vote> replied = new ArrayList<>();
+
   private record Acceptor(int instance, int lane) {}
+
+  private record Ballot(int instance, int proposer, int number) {}
 
   static Ballots of(Timeline run) {
     return run.cached(Ballots.class, () -> new Ballots(run));
@@ -50,23 +57,67 @@ final class Ballots {
     majorities.sort(Comparator.comparingInt(MajorityTracker.Reached::event));
     unanswered.values().forEach(this::addUnanswered);
     rounds.values().forEach(this::addOwnVotes);
+    List<Vote> unsent = addSavedVotes();
     majorities.forEach(this::inferOwnVote);
     proposers.votesByAction().forEach(this::inferOwnAcceptance);
     List<Vote> all = new ArrayList<>();
     histories.values().forEach(history -> all.addAll(history.resolve()));
     all.sort(Vote.BY_PLACE);
     // A proposer that has voted by a method call may also send itself the request.
-    boolean callsItself = all.stream().anyMatch(vote -> vote.arrival() < 0);
+    Set<Phase> methodCalls =
+        all.stream()
+            .filter(vote -> vote.arrival() < 0)
+            .map(Vote::phase)
+            .collect(Collectors.toSet());
     List<Vote> unknown =
         histories.values().stream()
             .flatMap(history -> history.unknownVotes().stream())
             .filter(_ -> run.hasBallots())
             .filter(vote ->
                 vote.arrival() < 0
-                    ? callsItself || !proposers.asksItself(vote.proposer())
+                    ? methodCalls.contains(vote.phase()) || !proposers.askThemselves(vote.phase())
                     : endsInCrash(vote))
             .toList();
-    this.votes = new Votes(run, all, unknown, majorities);
+    this.votes = new Votes(run, all, unknown, unsent, majorities);
+  }
+
+  /** Adds the own votes that the disks show, and returns those whose request never leaves. */
+  private List<Vote> addSavedVotes() {
+    List<Vote> requests = new ArrayList<>(replied);
+    unanswered.values().forEach(handling -> requests.add(possibleGrant(handling)));
+    Map<Ballot, Round> byBallot = new HashMap<>();
+    for (Round round : rounds.values()) {
+      byBallot.putIfAbsent(new Ballot(round.instance.seq, round.proposer, round.ballot), round);
+    }
+    List<Vote> unsent = new ArrayList<>();
+    for (SavedBallots.SavedVote saved : new SavedBallots(run).ownVotes(requests)) {
+      Round round = byBallot.get(new Ballot(saved.instance(), saved.lane(), saved.ballot()));
+      int send = round == null ? TraceEvent.NONE : firstSend(round, saved.phase());
+      boolean isSent = send != TraceEvent.NONE && run.lifeAt(send) == run.lifeAt(saved.index());
+      Vote vote =
+          new Vote(
+              Math.max(isSent ? send : -1, saved.index()),
+              /* arrival= */ -1,
+              saved.index(),
+              saved.lane(),
+              saved.lane(),
+              saved.instance(),
+              saved.ballot(),
+              saved.phase(),
+              /* granted= */ true,
+              round != null && saved.phase() == Phase.ACCEPT ? round.value() : null,
+              isSent ? Vote.Kind.INFERRED : Vote.Kind.UNKNOWN);
+      if (isSent) {
+        history(vote.instance(), vote.acceptor()).add(vote);
+      } else {
+        unsent.add(vote);
+      }
+    }
+    return unsent;
+  }
+
+  private static int firstSend(Round round, Phase phase) {
+    return phase == Phase.ACCEPT ? round.firstAccept : round.began;
   }
 
   /** Any other request without a reply is ignored, or still waits when the trace ends. */
@@ -97,6 +148,7 @@ final class Ballots {
         } else if (event instanceof TraceEvent.Reply) {
           unanswered.remove(handling.deliver);
           Vote vote = vote(handling, index, handling.isYes(), Vote.Kind.REPLIED);
+          replied.add(vote);
           AcceptorHistory history = history(vote.instance(), vote.acceptor());
           if (vote.instance() < tracker.book().min(vote.acceptor())) {
             history.addForgotten(vote);
@@ -130,8 +182,11 @@ final class Ballots {
   }
 
   private void addUnanswered(Handling handling) {
-    history(handling.seq(), handling.peer())
-        .addPossible(vote(handling, run.size(), /* granted= */ true, Vote.Kind.INFERRED));
+    history(handling.seq(), handling.peer()).addPossible(possibleGrant(handling));
+  }
+
+  private Vote possibleGrant(Handling unanswered) {
+    return vote(unanswered, run.size(), /* granted= */ true, Vote.Kind.INFERRED);
   }
 
   /** A proposer may call its own acceptor as a method when it begins a phase. */

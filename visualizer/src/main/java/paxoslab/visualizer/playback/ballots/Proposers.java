@@ -3,6 +3,7 @@ package paxoslab.visualizer.playback.ballots;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -20,6 +21,7 @@ import paxoslab.api.ChooseArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
@@ -49,7 +51,7 @@ public final class Proposers {
   private final Map<Integer, List<Arrow>> votesByAction = new HashMap<>();
 
   private final Map<Ballot, Integer> firstAccepts = new HashMap<>();
-  private final Set<Integer> selfCallers = new HashSet<>();
+  private final Set<Phase> phasesSentToSelf = EnumSet.noneOf(Phase.class);
   private final Set<Ballot> wrongValues = new HashSet<>();
 
   private record Proposer(int instance, int lane) {}
@@ -101,7 +103,7 @@ public final class Proposers {
         .computeIfAbsent(ballot.proposer.instance, _ -> new HashSet<>())
         .add(ballot.number);
     if (send.from() == send.to()) {
-      selfCallers.add(send.from());
+      phasesSentToSelf.add(send.msg() instanceof AcceptArgs ? Phase.ACCEPT : Phase.PREPARE);
     }
     if (send.msg() instanceof AcceptArgs) {
       firstAccepts.putIfAbsent(ballot, index);
@@ -135,18 +137,36 @@ public final class Proposers {
     return new Ballot(proposerAt(index), run.matter().ballot(index));
   }
 
-  /** False if a peer never sends itself a prepare or accept, so that its own votes are unknown. */
-  boolean asksItself(int lane) {
-    return selfCallers.contains(lane);
+  /** False if no peer sends itself a request of this phase, so that own votes have no reply. */
+  boolean askThemselves(Phase phase) {
+    return phasesSentToSelf.contains(phase);
   }
 
-  /** The votes for a request that the trace must show, which lacks any by a method call. */
+  /** The replies that a request needs for a majority, besides any vote by a method call. */
   public int needed(int send) {
-    Votes votes = Votes.of(run);
-    boolean hidesOwnVote =
-        !asksItself(run.lane(send))
-            || votes.forRequest(send).stream().anyMatch(vote -> vote.arrival() < 0);
-    return votes.quorum() - (hidesOwnVote ? 1 : 0);
+    return quorum(send) - (votesByMethodCall(send) ? 1 : 0);
+  }
+
+  private int quorum(int send) {
+    return run.group(run.lane(send)).map(Header.Group::nodes).orElse(run.peerLanes()).size() / 2
+        + 1;
+  }
+
+  private boolean votesByMethodCall(int send) {
+    return Votes.of(run).ownVote(send).isPresent()
+        || !(run.hasBallots() || askThemselves(Objects.requireNonNull(run.phase(send))));
+  }
+
+  /** The votes that the proposer of a request has after the event {@code last}. */
+  public Tally tally(int send, int last) {
+    Set<Integer> voters = new TreeSet<>();
+    received(send, last).forEach(reply -> voters.add(reply.from()));
+    Votes.of(run)
+        .ownVote(send)
+        .filter(own -> !own.isUnknown() && own.place() <= last)
+        .ifPresent(own -> voters.add(own.acceptor()));
+    boolean mayLackOwn = !voters.contains(run.lane(send)) && votesByMethodCall(send);
+    return new Tally(List.copyOf(voters), mayLackOwn, quorum(send));
   }
 
   /** True if a proposer has neither a reply's vote nor a majority without it, after an event. */

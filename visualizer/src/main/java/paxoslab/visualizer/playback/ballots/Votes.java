@@ -47,6 +47,9 @@ public final class Votes {
 
   private final Map<Integer, List<Vote>> unknownByInstance;
 
+  /** By their write, the own votes whose request never leaves. They have no box. */
+  private final Map<Integer, List<Vote>> unsentByEvent;
+
   private record Poll(int instance, int ballot, Phase phase) {}
 
   public static Votes of(Timeline run) {
@@ -54,7 +57,12 @@ public final class Votes {
   }
 
   Votes(
-      Timeline run, List<Vote> all, List<Vote> unknown, List<MajorityTracker.Reached> majorities) {
+      Timeline run,
+      List<Vote> all,
+      List<Vote> unknown,
+      List<Vote> unsent,
+      List<MajorityTracker.Reached> majorities) {
+    this.unsentByEvent = unsent.stream().collect(Collectors.groupingBy(Vote::place));
     this.run = run;
     this.majorities = majorities;
     this.byEvent = new ArrayList<>(Collections.nCopies(run.size() + 1, List.of()));
@@ -140,6 +148,22 @@ public final class Votes {
     return unknown == null
         ? touching(index)
         : Stream.concat(touching(index).stream(), unknown.stream()).sorted(Vote.BY_PLACE).toList();
+  }
+
+  /** The own votes that a write saves, if their proposer never asks anybody else for them. */
+  public List<Vote> unsentAt(int index) {
+    return unsentByEvent.getOrDefault(index, List.of());
+  }
+
+  /** A proposer's vote by a method call for its request at an event. It may be unknown. */
+  public Optional<Vote> ownVote(int send) {
+    return Stream.concat(
+            forRequest(send).stream(), boxesOf(Proposers.of(run).firstRequest(send)).stream())
+        .filter(vote -> vote.arrival() < 0 && vote.acceptor() == run.lane(send))
+        .filter(vote -> vote.instance() == run.matter().instance(send))
+        .filter(
+            vote -> vote.ballot() == run.matter().ballot(send) && vote.phase() == run.phase(send))
+        .findFirst();
   }
 
   /** The {@link #grantsInForce}, and the unknown votes that may have replaced them. */

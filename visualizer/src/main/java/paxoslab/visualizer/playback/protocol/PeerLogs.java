@@ -3,6 +3,7 @@ package paxoslab.visualizer.playback.protocol;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +11,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import paxoslab.api.Fate;
 import paxoslab.trace.Header.Group;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.LearnedDecision;
@@ -36,15 +36,12 @@ final class PeerLogs {
   private static final int SAMPLE_BALLOT = 99;
 
   /** The event at which some peer of a group first knows an instance's value. */
-  private record Decision(int index, int instance, Object value) {}
+  private record Decision(int index, int instance) {}
 
   private final Timeline run;
 
   /** By replica group and event, the length of the logs from that event on. */
   private final Map<Optional<Group>, NavigableMap<Integer, Integer>> lengths = new HashMap<>();
-
-  /** By the pair of replica group and instance. */
-  private final Map<List<Object>, Decision> decisions = new HashMap<>();
 
   private final Map<TimelineOperation, List<Decision>> decisionsByOperation = new HashMap<>();
   private final Set<Cell> samples = new LinkedHashSet<>();
@@ -52,6 +49,7 @@ final class PeerLogs {
   PeerLogs(Timeline run) {
     this.run = run;
     Set<Object> values = new LinkedHashSet<>();
+    Set<List<Object>> decided = new HashSet<>();
     for (int index = 0; index < run.size(); index++) {
       int instance = run.matter().paxosInstance(index);
       Object value = instance < 0 ? null : run.matter().value(index);
@@ -68,9 +66,8 @@ final class PeerLogs {
           && instance >= length(index, run.lane(index))) {
         lengths.computeIfAbsent(group, _ -> new TreeMap<>()).put(index, instance + 1);
       }
-      Decision decision = new Decision(index, instance, value);
-      if (LearnedDecision.at(run, index).isPresent()
-          && decisions.putIfAbsent(List.of(group, instance), decision) == null) {
+      Decision decision = new Decision(index, instance);
+      if (LearnedDecision.at(run, index).isPresent() && decided.add(List.of(group, instance))) {
         for (var requested : Operations.of(run).encodedIn(value)) {
           decisionsByOperation
               .computeIfAbsent(requested.operation(), _ -> new ArrayList<>())
@@ -100,15 +97,8 @@ final class PeerLogs {
 
   Cell cell(int index, int lane, int instance) {
     AcceptorState state = Acceptors.of(run).at(index, instance, lane);
-    if (state.fate() == Fate.FORGOTTEN
-        || ForgettingTracker.of(run).isBelowMin(index, lane, instance)) {
-      // A store has executed the operation, and later results depend on it, so the cell names it.
-      Decision decision = decisions.get(List.<Object>of(run.group(lane), instance));
-      return decision != null
-              && decision.index <= index
-              && !Operations.of(run).encodedIn(decision.value).isEmpty()
-          ? cellOf(decision.value, Cell.NO_EPOCH, Cell.Status.FORGOTTEN)
-          : Cell.FORGOTTEN;
+    if (Acceptors.of(run).isForgotten(index, instance, lane)) {
+      return forgottenCell(Acceptors.of(run).beforeForgetting(index, instance, lane));
     } else if (state.chosen() != null) {
       // A ballot would seem to be the one that chose the value.
       Cell learned = cellOf(state.chosen(), Cell.NO_EPOCH, Cell.Status.DECIDED);
@@ -121,6 +111,17 @@ final class PeerLogs {
       return new Cell("no value", state.na(), Cell.Status.TENTATIVE, /* request= */ "");
     }
     return state.isVoteUnknown() ? Cell.UNKNOWN : Cell.EMPTY;
+  }
+
+  /** Forgetting dims what the peer had, and leaves a hole as it is. */
+  private Cell forgottenCell(AcceptorState last) {
+    Object learned = last.chosen();
+    if (learned != null && !Operations.of(run).encodedIn(learned).isEmpty()) {
+      // A store has executed the operation, and later results depend on it, so the cell names it.
+      return cellOf(learned, Cell.NO_EPOCH, Cell.Status.FORGOTTEN);
+    }
+    boolean wasEmpty = learned == null && last.na() < 0 && !last.isVoteUnknown();
+    return wasEmpty ? Cell.EMPTY : Cell.FORGOTTEN;
   }
 
   /** Acceptances of one operation in different ballots would otherwise look like a majority. */

@@ -23,6 +23,11 @@ public final class Acceptors {
   private final Timeline timeline;
   private final ChangingValues<Acceptor, AcceptorState> states =
       new ChangingValues<>(AcceptorState.UNKNOWN);
+
+  /** The same, without the changes since the peer has forgotten the instance. */
+  private final ChangingValues<Acceptor, AcceptorState> keptStates =
+      new ChangingValues<>(AcceptorState.UNKNOWN);
+
   private final BitSet ofInstances = new BitSet();
 
   /** Those events, without the results that say "pending". */
@@ -51,9 +56,9 @@ public final class Acceptors {
       int instance = instance(i);
       ofInstances.set(i, instance >= 0);
       active.set(i, ofInstances.get(i) && !isPending(event));
-      for (Vote vote : votes.boxesOf(i)) {
+      for (Vote vote : votes.unsentAt(i).isEmpty() ? votes.boxesOf(i) : votes.unsentAt(i)) {
         Acceptor acceptor = new Acceptor(vote.instance(), vote.acceptor());
-        states.set(i, acceptor, after(states.at(i, acceptor), vote, i));
+        set(i, acceptor, after(states.at(i, acceptor), vote, i));
       }
       LearnedDecision decision = LearnedDecision.at(timeline, i).orElse(null);
       if (decision != null) {
@@ -63,13 +68,31 @@ public final class Acceptors {
         AcceptorState before = states.at(i, acceptor);
         // A proposer's status may be pending until its own announcement reaches it.
         if (!(isPending(result) && before.chosen() != null && messagesShowLearning)) {
-          states.set(i, acceptor, before.answered(result.fate(), result.value()));
+          set(i, acceptor, before.answered(result.fate(), result.value()));
         }
       } else if (disks.erasesMemory(i)) {
         forget(i);
       }
     }
     manyInstances = areMany(ofInstances.stream());
+  }
+
+  private void set(int index, Acceptor acceptor, AcceptorState state) {
+    states.set(index, acceptor, state);
+    if (!isForgotten(index, acceptor.instance(), acceptor.peer())) {
+      keptStates.set(index, acceptor, state);
+    }
+  }
+
+  /** True if a peer's status or min() shows after an event that it has forgotten an instance. */
+  public boolean isForgotten(int index, int instance, int peer) {
+    return at(index, instance, peer).fate() == Fate.FORGOTTEN
+        || ForgettingTracker.of(timeline).isBelowMin(index, peer, instance);
+  }
+
+  /** A peer's last state, up to an event, while it hadn't forgotten the instance. */
+  public AcceptorState beforeForgetting(int index, int instance, int peer) {
+    return keptStates.at(index, new Acceptor(instance, peer));
   }
 
   private void learn(LearnedDecision decision, int index) {
@@ -81,7 +104,7 @@ public final class Acceptors {
             : before.chosen() == null && learnsByMessage(decision, index);
     if (isNew) {
       learnings.set(index);
-      states.set(index, acceptor, before.answered(Fate.CHOSEN, decision.value()));
+      set(index, acceptor, before.answered(Fate.CHOSEN, decision.value()));
     }
   }
 
@@ -132,7 +155,7 @@ public final class Acceptors {
         AcceptorState next = saved ? AcceptorState.ON_DISK : AcceptorState.UNKNOWN;
         // Without a violation, the disk has each acceptance whose write no crash undoes.
         boolean isKept = saved && timeline.trace().findings().isEmpty() && !loses(acceptor, crash);
-        states.set(crash, acceptor, isKept ? next.accepted(before.na(), before.va()) : next);
+        set(crash, acceptor, isKept ? next.accepted(before.na(), before.va()) : next);
       }
     }
   }
@@ -140,7 +163,8 @@ public final class Acceptors {
   private boolean loses(Acceptor acceptor, int crash) {
     return Votes.of(timeline).grantsInForce(acceptor.instance(), acceptor.peer(), crash).stream()
         .filter(Vote::isAcceptance)
-        .flatMapToInt(vote -> IntStream.range(vote.place(), vote.inferred() ? 0 : vote.index()))
+        .flatMapToInt(vote ->
+            IntStream.range(vote.place(), vote.inferred() ? vote.place() + 1 : vote.index()))
         .filter(index -> timeline.lane(index) == acceptor.peer())
         .anyMatch(index -> ReconstructedDisks.of(timeline).isUndone(timeline.event(index)));
   }
@@ -203,9 +227,14 @@ public final class Acceptors {
   /** The state after an event of a vote. */
   private AcceptorState after(AcceptorState before, Vote vote, int index) {
     if (vote.isUnknown()) {
-      return vote.isAcceptance() && vote.place() == index
-          ? before.accepted(AcceptorState.UNSTATED, null)
-          : before;
+      AcceptorState doubted = before.promised(AcceptorState.UNSTATED);
+      if (vote.place() != index || before.np() > vote.ballot()) {
+        return before;
+      } else if (!vote.isAcceptance()) {
+        return doubted;
+      }
+      return (before.np() == vote.ballot() ? before : doubted)
+          .accepted(AcceptorState.UNSTATED, null);
     }
     AcceptorState state = before;
     if (vote.granted() && !vote.isCopy() && Votes.of(timeline).castAt(vote) == index) {

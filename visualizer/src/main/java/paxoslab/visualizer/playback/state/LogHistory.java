@@ -256,6 +256,11 @@ public sealed class LogHistory permits SlotLog {
     commitIndexes.set(index, lane, count);
   }
 
+  /** A restarted server isn't known to have committed more than its snapshot. */
+  void forgetCommits(int index, int lane) {
+    commitIndexes.set(index, lane, Math.min(commitIndex(index, lane), snapshotLength(index, lane)));
+  }
+
   /** Records that a server knows at least {@code count} entries to be committed. */
   void learnCommit(int index, int lane, int count) {
     highestCommitIndexes.merge(lane, count, Math::max);

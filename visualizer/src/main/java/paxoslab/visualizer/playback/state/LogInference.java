@@ -106,6 +106,8 @@ final class LogInference {
           onWrite(index, write);
       case TraceEvent.Kill kill when ReconstructedDisks.of(timeline).erasesMemory(index) ->
           onCrash(index, kill);
+      case TraceEvent.Restart restart when !restart.memory() ->
+          log.forgetCommits(index, restart.peer());
       default -> {}
     }
   }

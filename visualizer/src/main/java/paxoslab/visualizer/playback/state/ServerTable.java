@@ -200,6 +200,8 @@ public final class ServerTable {
    */
   private SortedMap<Integer, Cell> sentValues(int position) {
     SortedMap<Integer, Cell> sent = new TreeMap<>();
+    Set<List<Object>> answered = new HashSet<>();
+    Set<List<Object>> stated = new HashSet<>();
     for (int i = 0; i < timeline.size(); i++) {
       Record message = timeline.carries(i);
       if (message == null
@@ -214,7 +216,17 @@ public final class ServerTable {
                 ? cellIn((Record) timeline.matter().requestMessage(i), position)
                 : Optional.empty();
         Cell cell = accepted.or(() -> cellIn(message, position)).orElse(null);
-        if (cell != null) {
+        if (cell == null) {
+          continue;
+        }
+        // The reply to a client's repeated request may come from a table of old results.
+        boolean isRepeat =
+            timeline.answersClient(i)
+                && !answered.add(
+                    List.of(
+                        timeline.lane(i),
+                        Objects.requireNonNull(timeline.matter().requestMessage(i))));
+        if (stated.add(List.of(timeline.lane(i), cell)) || !isRepeat) {
           sent.put(i, cell);
         }
       }

@@ -1,7 +1,6 @@
 package paxoslab.visualizer.playback.state;
 
 import java.util.List;
-import paxoslab.api.Fate;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 
@@ -39,8 +38,7 @@ public sealed interface StateTable {
     public String at(int index, int lane, int column) {
       AcceptorState state = Acceptors.of(timeline).at(index, instance, lane);
 
-      if (state.fate() == Fate.FORGOTTEN
-          || ForgettingTracker.of(timeline).isBelowMin(index, lane, instance)) {
+      if (Acceptors.of(timeline).isForgotten(index, instance, lane)) {
         return ""; // The log's cell says so.
       } else if (state.equals(AcceptorState.UNKNOWN) && hasPromised(index, lane)) {
         return "lost";
