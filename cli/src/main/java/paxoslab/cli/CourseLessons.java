@@ -16,6 +16,7 @@ import paxoslab.bundle.TestSources;
 import paxoslab.cli.JUnitBridge.Outcome;
 import paxoslab.cli.MavenOutput.Section;
 import paxoslab.cli.common.CourseFile;
+import paxoslab.cli.common.DefaultLab;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.LessonChoice;
 import paxoslab.cli.common.UserError;
@@ -141,7 +142,7 @@ final class CourseLessons {
     } else if (!selectedIds.isEmpty()) {
       return labOf(LessonChoice.of(root, selectedIds).getFirst());
     }
-    return course.latestBegunLab(DefaultSolution.STUB, root);
+    return DefaultLab.of(DefaultSolution.STUB, course, root).lab();
   }
 
   private boolean namesOneLab() {

@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.SeedRun;
@@ -20,20 +22,28 @@ import paxoslab.util.files.WholeFile;
 
 /**
  * Remembers failed runs, for {@code --failed} and {@code --watch}, until the same solution passes
- * that test with that seed. Each line has a test such as {@code raft/T03}, a seed and a solution,
- * separated by tabs. Any other line is dropped.
+ * that test with that seed. Each line has a test such as {@code raft/T03}, a seed, the digest of
+ * the sources that last failed (except in older files) and a solution, separated by tabs. Any other
+ * line is dropped.
  */
 public record FailedTests(Path file) {
-  private static final Pattern LINE = Pattern.compile("([^\t]*)\t(-?\\d+)\t(.*)");
+  private static final Pattern LINE =
+      Pattern.compile("([^\t]*)\t(-?\\d+)\t(?:([0-9a-f]{64})\t)?(.*)");
 
   /** One line of the file. */
-  private record Failure(String test, long seed, String solution) {
+  private record Failure(String test, long seed, @Nullable String sha256, String solution) {
     static Failure of(Matcher fields) {
-      return new Failure(fields.group(1), Long.parseLong(fields.group(2)), fields.group(3));
+      return new Failure(
+          fields.group(1), Long.parseLong(fields.group(2)), fields.group(3), fields.group(4));
+    }
+
+    /** Equal for the failures of one run, however the solution was edited between them. */
+    Failure withoutDigest() {
+      return new Failure(test, seed, /* sha256= */ null, solution);
     }
 
     String line() {
-      return test + "\t" + seed + "\t" + solution;
+      return test + "\t" + seed + "\t" + (sha256 == null ? "" : sha256 + "\t") + solution;
     }
   }
 
@@ -54,17 +64,19 @@ public record FailedTests(Path file) {
     grading.mistakes().forEach(mistake -> results.add(mistake.first()));
     results.addAll(grading.results());
     Set<Failure> failed = new LinkedHashSet<>();
-    Set<Failure> previous = read();
+    Set<Failure> repeated = new HashSet<>();
     for (LessonResult result : results) {
       for (SeedRun run : result.runs()) {
-        Failure entry = new Failure(key(result.lesson()), run.seed(), grading.solution());
-        previous.remove(entry);
+        // A grading of several labs has only the first one's digest.
+        String sha256 = run.trace().header().solutionSha256();
+        Failure entry = new Failure(key(result.lesson()), run.seed(), sha256, grading.solution());
+        repeated.add(entry.withoutDigest());
         if (!run.passed()) {
           failed.add(entry);
         }
       }
     }
-    failed.addAll(previous);
+    read().stream().filter(old -> !repeated.contains(old.withoutDigest())).forEach(failed::add);
     WholeFile.write(file, String.join("\n", failed.stream().map(Failure::line).toList()));
   }
 
@@ -84,6 +96,19 @@ public record FailedTests(Path file) {
       }
     }
     return seeds;
+  }
+
+  /** The digests of the sources that have failed each of these tests, in the order of the tests. */
+  public Map<LessonMethod, Set<String>> failedSources(List<LessonMethod> tests) throws IOException {
+    Map<String, Set<String>> byKey = new HashMap<>();
+    for (Failure failure : read()) {
+      if (failure.sha256 != null) {
+        byKey.computeIfAbsent(failure.test, _ -> new HashSet<>()).add(failure.sha256);
+      }
+    }
+    Map<LessonMethod, Set<String>> digests = new LinkedHashMap<>();
+    tests.forEach(test -> digests.put(test, byKey.getOrDefault(key(test), Set.of())));
+    return digests;
   }
 
   /**

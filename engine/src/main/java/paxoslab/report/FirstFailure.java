@@ -18,6 +18,29 @@ public final class FirstFailure {
   }
 
   /**
+   * Returns a paragraph that says where the report has the announced failure; empty if the report
+   * begins with it.
+   */
+  public String relateTo(Grading grading) {
+    if (announcedTests.isEmpty()) {
+      return "";
+    }
+    String id = announcedTests.getLast();
+    List<Mistake> problems = grading.mistakes();
+    String leadingTest = problems.getFirst().first().lesson().id();
+    if (announcedTests.contains(leadingTest)) {
+      return "";
+    }
+    int index = problems.stream().takeWhile(bug -> !bug.lessonIds().contains(id)).toList().size();
+    String text =
+        index == 0
+            ? "%s's failure is part of problem 1, which %s shows better.".formatted(id, leadingTest)
+            : "%s's failure is problem %d. Begin with problem 1, which %s shows."
+                .formatted(id, index + 1, leadingTest);
+    return text + "\n\n";
+  }
+
+  /**
    * Returns the text to print for the latest result, which is usually empty. The first real bug is
    * announced, and so is an unimplemented stub that is the first failure of all. Forbidden code is
    * not, because the final report follows immediately. Nor is a test that needs a later step than

@@ -20,8 +20,8 @@ import paxoslab.util.TextDecoder;
 import paxoslab.wire.Place;
 
 /**
- * Names the graded solution in a report. For unimplemented code it names the exact file, because
- * the student may have edited another copy.
+ * Names the graded solution in a report. For unimplemented code it names the folder, because the
+ * student may have edited another copy.
  *
  * @param paths provides the solution's location
  * @param code the graded sources
@@ -61,8 +61,8 @@ record GradedFile(RunAgain paths, CodeLines code) {
   }
 
   /**
-   * Returns lines that name the graded file and any ungraded copies of it, each with a line feed;
-   * empty if the file isn't found.
+   * Returns lines that name the folder of the graded file, and any ungraded copies of that file,
+   * each with a line feed; empty if the file isn't found.
    *
    * @param unwritten the line that reached unimplemented code
    */
@@ -74,7 +74,7 @@ record GradedFile(RunAgain paths, CodeLines code) {
     String name = unwritten.file();
     String text = code.files().getOrDefault(name, "");
     if (Files.isRegularFile(folder)) {
-      return GRADED_LABEL + folder + "\n";
+      return GRADED_LABEL + paths.name(folder) + "\n";
     }
     List<Path> matches =
         sources(folder).stream()
@@ -83,8 +83,8 @@ record GradedFile(RunAgain paths, CodeLines code) {
     return matches.isEmpty()
         ? ""
         : GRADED_LABEL
-            + matches.getFirst()
-            + "\n"
+            + paths.name(Objects.requireNonNull(matches.getFirst().getParent()))
+            + "/\n"
             + describeUngradedCopies(matches.getFirst(), text, folder);
   }
 
@@ -110,7 +110,7 @@ record GradedFile(RunAgain paths, CodeLines code) {
         .filter(file ->
             !readOrEmpty(file).equals(text) && declaration.matcher(readOrEmpty(file)).find())
         .limit(MAX_OTHER_FILES)
-        .forEach(file -> out.append("not graded  ").append(file).append('\n'));
+        .forEach(file -> out.append("not graded  ").append(paths.name(file)).append('\n'));
     return out.toString();
   }
 

@@ -18,11 +18,10 @@ class GradedFileTest {
   private static final String STUDENT = "lab-skeleton/src/main/java/paxoslab/student/";
 
   @TempDir private Path root;
-  private Path stub;
 
   @BeforeEach
   void createProject() throws IOException {
-    stub = put(STUDENT + "PaxosPeer.java", STUB);
+    put(STUDENT + "PaxosPeer.java", STUB);
   }
 
   private Path put(String path, String text) throws IOException {
@@ -37,22 +36,23 @@ class GradedFileTest {
   }
 
   @Test
-  void gradedFileIsNamedInFull() {
-    assertThat(remark("skeleton")).isEqualTo("graded      " + stub + "\n");
+  void gradedFolderIsNamedAsTheUserWouldTypeIt() {
+    assertThat(remark("skeleton")).isEqualTo("graded      " + STUDENT + "\n");
   }
 
   @Test
   void workInOtherFilesIsNamed() throws IOException {
-    Path renamed =
-        put(STUDENT + "MyPeer.java", "class MyPeer extends Base implements Log, Paxos {");
-    Path elsewhere = put("src/PaxosPeer.java", "public class PaxosPeer { int max; }");
+    put(STUDENT + "MyPeer.java", "class MyPeer extends Base implements Log, Paxos {");
+    put("src/PaxosPeer.java", "public class PaxosPeer { int max; }");
     put(STUDENT + "Acceptor.java", "class Acceptor { PaxosPeer peer; }");
     put("backup/PaxosPeer.java", STUB);
     put("reference-solution/PaxosPeer.java", "public class PaxosPeer implements Paxos {}");
 
     assertThat(remark("skeleton").lines())
         .containsExactly(
-            "graded      " + stub, "not graded  " + renamed, "not graded  " + elsewhere);
+            "graded      " + STUDENT,
+            "not graded  " + STUDENT + "MyPeer.java",
+            "not graded  src/PaxosPeer.java");
   }
 
   @Test
@@ -60,14 +60,15 @@ class GradedFileTest {
     Files.writeString(own.resolve("PaxosPeer.java"), STUB);
     Path other = Files.writeString(own.resolve("Mine.java"), "class Mine implements Paxos {}");
 
-    assertThat(remark(own.toString())).endsWith("not graded  " + other + "\n");
+    assertThat(remark(own.toString()))
+        .endsWith("not graded  " + other.toString().replace('\\', '/') + "\n");
   }
 
   @Test
   void fileOfNamedFolderIsFound() throws IOException {
-    Path own = put("work/deep/PaxosPeer.java", STUB);
+    put("work/deep/PaxosPeer.java", STUB);
 
-    assertThat(remark("work")).startsWith("graded      " + own + "\n");
+    assertThat(remark("work")).startsWith("graded      work/deep/\n");
     assertThat(remark("nowhere")).isEmpty();
   }
 }

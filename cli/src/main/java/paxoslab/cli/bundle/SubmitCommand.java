@@ -16,6 +16,7 @@ import paxoslab.child.Placement;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.GradedBase;
+import paxoslab.cli.common.LabNames;
 import paxoslab.cli.common.LastScores;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.SandboxOption;
@@ -31,7 +32,6 @@ import paxoslab.runner.LessonMethod;
 import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
-import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SourceScope;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
@@ -56,7 +56,7 @@ import picocli.CommandLine.Option;
       "The archive holds the sources of the lab's package: the classes that you were",
       "given, and any that you added; at most 200 files and 2 MB.",
       "The same sources always give the same bytes. Each packed part is listed with",
-      "its last score, or as untested since the last edit.",
+      "its last score and the tests that these sources have failed, or as untested.",
       "Exit status: 0 packed (whatever the score), 2 the grader would reject it, or",
       "the command could not run."
     })
@@ -84,7 +84,7 @@ public final class SubmitCommand extends ZipCommand {
       names = {"--lab", "--part"},
       paramLabel = "LAB",
       description =
-          "The lab or part to pack, and to grade with --test. One zip holds all parts of Paxos. A: the peer; B: the store on top of it; AB: both; D: crash recovery;"
+          "The lab or part to pack, and to grade with --test. Paxos: all its parts, which one zip holds; A: the peer; B: the store on top of it; AB: both; D: crash recovery;"
               + " or the name of a lab in the folder labs. Default: the parts or the lab that you have begun.")
   private @Nullable String lab;
 
@@ -99,10 +99,6 @@ public final class SubmitCommand extends ZipCommand {
   public Integer call() throws IOException {
     CourseFile course = CourseFile.ofProject(root());
     Set<Part> namedParts = namedParts();
-    // In a course with other labs, the part also says that Paxos is to be packed.
-    if (!namedParts.isEmpty() && !test && !course.hasSeparateSubmissions()) {
-      throw new UserError("--part selects the tests that --test runs; add --test");
-    }
     Assignment asked = namedParts.isEmpty() ? askedLab(course) : Part.A;
     Path file = out == null ? output().resolve(fileName(asked, course)) : zip(out);
     SubmissionArchive submission =
@@ -133,7 +129,7 @@ public final class SubmitCommand extends ZipCommand {
     }
     write(submission, file);
     printGradedBase(packed, course);
-    printLastScore(packed, course);
+    printKnownResults(packed, course);
     return submission;
   }
 
@@ -165,7 +161,7 @@ public final class SubmitCommand extends ZipCommand {
     }
     for (Assignment begun : course.begunLabs(solution, root())) {
       if (begun instanceof Part) {
-        printLastScore(begun, course);
+        printKnownResults(begun, course);
       }
     }
     return submission;
@@ -218,24 +214,11 @@ public final class SubmitCommand extends ZipCommand {
     GradedBase.of(packed, course, root()).ifPresent(base -> out().println(base.describe(packed)));
   }
 
-  /** Prints the last score, unless this command has just printed the points. */
-  private void printLastScore(Assignment packed, CourseFile course) throws IOException {
-    if (!gradedNow.contains(packed.name())) {
-      out().println(packed.capitalizedLabel() + ": " + describeLastScore(packed, course));
-    }
-  }
-
-  private String describeLastScore(Assignment packed, CourseFile course) throws IOException {
+  /** Prints the last score, unless this command has just printed the points, and any failure. */
+  private void printKnownResults(Assignment packed, CourseFile course) throws IOException {
     Sources sources = packed.sources(solution, hasOwnBase, root());
-    int points = course.includedTests(packed).stream().mapToInt(LessonMethod::points).sum();
-    return LastScores.in(output())
-        .get(packed.name())
-        .filter(last ->
-            last.points() == points && SolutionFinder.wereIn(sources, last.sha256(), root()))
-        .map(last ->
-            "%d / %d when last tested, %d of %d tests passed"
-                .formatted(last.earned(), points, last.passed(), last.tests()))
-        .orElse("untested since the last edit; ./lab test --lab " + packed.name() + " grades it");
+    KnownResults known = new KnownResults(packed, course.includedTests(packed), sources, root());
+    print(gradedNow.contains(packed.name()) ? known.describeFailures() : known.describe());
   }
 
   /** Checks the parts that the user named, or else the peer, so that part A can be handed in. */
@@ -290,11 +273,10 @@ public final class SubmitCommand extends ZipCommand {
     List<Assignment> zips =
         begun.stream().map(lab -> lab instanceof Part ? Part.A : lab).distinct().toList();
     if (zips.size() > 1) {
-      List<String> names =
-          zips.stream().map(lab -> lab instanceof Part ? "Paxos" : lab.name()).toList();
+      List<String> names = zips.stream().map(SubmitCommand::nameOfZip).toList();
       throw new UserError(
           "you have begun several labs: %s; name the one to hand in, such as --lab %s"
-              .formatted(String.join(", ", names), begun.get(begun.size() - 1).name()));
+              .formatted(String.join(", ", names), names.getLast()));
     }
     return zips.isEmpty() ? course.labs().get(0) : zips.get(0);
   }
@@ -305,15 +287,19 @@ public final class SubmitCommand extends ZipCommand {
     boolean isOnly = course.listedLabs().size() < 2;
     return isOnly || packed.sharesSolutionWith(first)
         ? USUAL
-        : USUAL.replace(".zip", "-" + packed.name() + ".zip");
+        : USUAL.replace(".zip", "-" + nameOfZip(packed).toLowerCase(Locale.ROOT) + ".zip");
+  }
+
+  private static String nameOfZip(Assignment packed) {
+    return packed instanceof Part ? LabNames.PAXOS : packed.name();
   }
 
   /** The parts of Paxos that the user named; none in a course without Paxos. */
   private Set<Part> namedParts() {
-    if (lab == null || !(isVisible(Part.A) || isVisible(Part.B))) {
+    if (lab == null || LabNames.isPaxos(lab, root()) || !(isVisible(Part.A) || isVisible(Part.B))) {
       return Set.of();
     }
-    return switch (lab.toUpperCase(Locale.ROOT)) {
+    return switch (LabNames.canonical(lab, root()).toUpperCase(Locale.ROOT)) {
       case "A" -> EnumSet.of(Part.A);
       case "B" -> EnumSet.of(Part.B);
       case "AB" -> EnumSet.of(Part.A, Part.B);

@@ -16,12 +16,15 @@ import paxoslab.lab.DeclaredIds;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
+import paxoslab.runner.TopicNames;
 import paxoslab.store.Assignment;
 import paxoslab.store.LabAssignment;
 import paxoslab.store.Part;
 
-/** Selects lessons by the ids that a user typed. */
+/** Selects tests by the ids, methods and topics that a user typed. */
 public final class LessonChoice {
+  private static final Pattern ID_OR_PREFIX = Pattern.compile("[A-Za-z]{1,3}\\d*\\*?");
+
   private LessonChoice() {}
 
   /** The lessons with these ids or prefixes, in the suite's order; all if none is wanted. */
@@ -33,7 +36,7 @@ public final class LessonChoice {
     for (String word : wanted) {
       List<LessonMethod> named = LessonMethod.named(word, all);
       if (named.isEmpty()) {
-        throw none(all, word.strip().toUpperCase(Locale.ROOT));
+        throw none(all, asShown(word));
       }
       chosen.addAll(named);
     }
@@ -78,6 +81,8 @@ public final class LessonChoice {
 
   private static boolean needsOwn(List<LessonMethod> builtIn, List<String> wanted, Path root) {
     return isMissing(builtIn, wanted)
+        // An own test's method comes before a topic of its name.
+        || wanted.stream().anyMatch(word -> !TopicNames.select(word, builtIn).isEmpty())
         || wanted.stream().anyMatch(word -> OwnLessons.declares(word, root));
   }
 
@@ -146,7 +151,7 @@ public final class LessonChoice {
           throw new UserError(
               "%s belongs to %s; use %s, not %s"
                   .formatted(
-                      word.strip().toUpperCase(Locale.ROOT),
+                      asShown(word),
                       (LabPrerequisites.isPart(lab) ? "part " : "the lab ") + lab,
                       syntax.lab(lab),
                       syntax.lab(asked.name())));
@@ -170,10 +175,27 @@ public final class LessonChoice {
     return wanted.stream().anyMatch(word -> LessonMethod.named(word, all).isEmpty());
   }
 
-  private static UserError none(List<LessonMethod> all, String id) {
+  /** False for a word that looks like the name of a topic or a method. */
+  public static boolean looksLikeId(String word) {
+    return ID_OR_PREFIX.matcher(word.strip()).matches();
+  }
+
+  private static String asShown(String word) {
+    return looksLikeId(word) ? word.strip().toUpperCase(Locale.ROOT) : word.strip();
+  }
+
+  private static UserError none(List<LessonMethod> all, String word) {
+    List<String> ids = all.stream().map(LessonMethod::id).toList();
+    if (looksLikeId(word)) {
+      return new UserError(
+          "no test %s; did you mean %s? There are %s"
+              .formatted(word, Nearest.of(word, ids), ids(all)));
+    }
+    List<String> names = new ArrayList<>(ids);
+    all.stream().map(TopicNames::argumentFor).distinct().forEach(names::add);
     return new UserError(
-        "no test %s; did you mean %s? There are %s"
-            .formatted(id, Nearest.of(id, all.stream().map(LessonMethod::id).toList()), ids(all)));
+        "no test or topic %s; did you mean %s? ./lab test --list names all"
+            .formatted(word, Nearest.of(word, names)));
   }
 
   /** Such as {@code A01–A12, B01–B20}: the first and the last of the ids with the same letter. */

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Json;
 import paxoslab.cli.common.LabCommand;
+import paxoslab.cli.common.LabNames;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.cli.common.UserError;
@@ -95,7 +96,8 @@ public final class FaultsCommand extends LabCommand {
   @Override
   public Integer call() throws IOException, InterruptedException {
     // Without --lab, any part stands for Paxos.
-    Assignment asked = lab == null ? Part.A : Assignment.of(lab, root());
+    Assignment asked =
+        lab == null ? Part.A : Assignment.of(LabNames.canonical(lab, root()), root());
     boolean isOnePart = lab != null && asked instanceof Part;
     List<FaultFile> faults =
         chosen(

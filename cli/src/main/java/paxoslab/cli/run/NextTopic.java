@@ -18,14 +18,16 @@ import paxoslab.report.ScoredBug;
 import paxoslab.report.Shell;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
+import paxoslab.runner.TopicNames;
 import paxoslab.store.Assignment;
 
 /**
  * The tests to work on next: the earliest of several topics that fail, or else the topics that have
  * passed and the one after them. A report ends with their command.
  *
- * @param selection the ids or prefixes that select its tests, separated by commas
- * @param lab the lab to name with them, because a course's own lab may reuse ids; else null
+ * @param selection the prefixes of its tests' ids, or else the names of its topics, separated by
+ *     commas
+ * @param lab the lab to name with them, if another may have the same ids or topics; else null
  */
 public record NextTopic(String selection, @Nullable String lab) {
   private static final String LABEL = "next topic  ";
@@ -70,8 +72,18 @@ public record NextTopic(String selection, @Nullable String lab) {
     boolean mayClash =
         course.labs().stream().anyMatch(taught -> !LabContents.isBuiltIn(taught.name()))
             || !LabContents.isBuiltIn(assignment.name());
-    return Optional.of(
-        new NextTopic(shortestPrefixes(selected, others), mayClash ? assignment.name() : null));
+    Set<String> prefixes = shortestPrefixes(selected, others);
+    if (prefixes.size() <= topics.size()) {
+      return Optional.of(
+          new NextTopic(String.join(",", prefixes), mayClash ? assignment.name() : null));
+    }
+    String names =
+        labTests.stream()
+            .filter(test -> topics.contains(test.topic()))
+            .map(TopicNames::argumentFor)
+            .distinct()
+            .collect(Collectors.joining(","));
+    return Optional.of(new NextTopic(names, assignment.name()));
   }
 
   /** Empty unless several topics have failed. */
@@ -112,7 +124,7 @@ public record NextTopic(String selection, @Nullable String lab) {
     return topics;
   }
 
-  private static String shortestPrefixes(List<String> selected, List<String> others) {
+  private static Set<String> shortestPrefixes(List<String> selected, List<String> others) {
     Set<String> prefixes = new LinkedHashSet<>();
     for (String id : selected) {
       int length = 1;
@@ -121,7 +133,7 @@ public record NextTopic(String selection, @Nullable String lab) {
       }
       prefixes.add(id.substring(0, length));
     }
-    return String.join(",", prefixes);
+    return prefixes;
   }
 
   private static boolean beginsAny(String prefix, List<String> ids) {

@@ -108,6 +108,11 @@ final class RoundRecord implements AutoCloseable {
     return Optional.of(firstFailure.announce(result, report)).filter(text -> !text.isEmpty());
   }
 
+  /** Says which problem of the report the {@link FirstFailure} has become, unless that is clear. */
+  synchronized String relateFirstFailure(Grading grading) {
+    return firstFailure.relateTo(grading);
+  }
+
   private List<String> postponed(LessonResult failed) {
     String command = report.again().only(failed.lesson().id());
     return List.of(

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Interruption;
 import paxoslab.cli.common.LabCommand;
+import paxoslab.cli.common.LabNames;
 import paxoslab.cli.common.Numbers;
 import paxoslab.cli.common.Progress;
 import paxoslab.cli.common.SandboxOption;
@@ -135,7 +136,8 @@ public final class RunCommand extends LabCommand {
       throw new UserError(
           "--port " + firstPort + ": choose one from 1024 to " + (PORT_COUNT - serverCount));
     }
-    if (lab != null && Assignment.of(lab, root()) instanceof LabAssignment) {
+    if (lab != null
+        && Assignment.of(LabNames.canonical(lab, root()), root()) instanceof LabAssignment) {
       throw new UserError("only Paxos and its store run as real processes yet, not lab " + lab);
     }
     // Servers can be restarted, so "reference" means the variant with crash recovery (part D).
@@ -154,7 +156,9 @@ public final class RunCommand extends LabCommand {
 
   private Servers chooseServers(Sources sources) {
     if (lab != null) {
-      return Assignment.of(lab, root()).hasClients() ? Servers.STORE : Servers.PEERS;
+      return Assignment.of(LabNames.canonical(lab, root()), root()).hasClients()
+          ? Servers.STORE
+          : Servers.PEERS;
     }
     return isStub(sources, STORE_SERVER_FILE, "put")
         ? Servers.PEERS_BECAUSE_OF_STUB

@@ -174,6 +174,8 @@ final class TestRound {
     if (grading.isComplete() || !cancelled.getAsBoolean()) {
       if (request.isWatched() && listener.hasShownFailure) {
         WatchLoop.clearScreen(surroundings); // The report repeats that failure.
+      } else if (listener.hasShownFailure) {
+        listener.show(results.relateFirstFailure(grading));
       }
       print(grading.isComplete() ? saveAndFormat(grading) : report.text(grading));
     }

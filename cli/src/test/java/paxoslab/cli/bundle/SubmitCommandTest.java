@@ -108,7 +108,6 @@ class SubmitCommandTest {
     for (String file : List.of("KvServer.java", "KvStoreClient.java")) {
       lab.solution(SKELETON, Map.of(file, Files.readString(store.resolve(file))));
     }
-    lab.run("test", "--only", "A01");
     lab.run("submit");
     assertThat(lab.out()).contains("Part A: untested", "Part B: untested").doesNotContain("Part D");
 
@@ -117,7 +116,7 @@ class SubmitCommandTest {
         .containsPattern("(?m)^A +\\d+ of +11 .*\\RB +0 of +2 ")
         .doesNotContain("\nD ");
     lab.run("submit");
-    assertThat(lab.out()).containsPattern("Part A: \\d+ / 55 .*\\RPart B: 0 / 10 ");
+    assertThat(lab.out()).containsPattern("(?s)Part A: \\d+ / 55 .*Part B: 0 / 10 ");
 
     lab.solution(SKELETON, QuietPeer.with("max = -1;", "max = -2;"));
     lab.run("submit");
@@ -176,8 +175,16 @@ class SubmitCommandTest {
   }
 
   @Test
-  void aPartWithoutATestIsRefused() {
-    assertRefused("--part selects the tests that --test runs; add --test", "submit", "--part", "B");
+  void namesAFailureOfAPartialRunUntilTheNextEdit() throws IOException {
+    lab.solution(SKELETON, QuietPeer.with("max = Math.max(max, seq);", "throw new Error();"));
+    assertThat(lab.run("test", "--only", "A01,A02", "--fail-fast")).isOne();
+
+    assertThat(lab.run("submit", "--lab", "A")).as(lab::err).isZero();
+    assertThat(lab.out()).contains("A01", "--failed").doesNotContain("A02", "untested");
+
+    lab.solution(SKELETON, QuietPeer.with("max = -1;", "max = -2;"));
+    lab.run("submit");
+    assertThat(lab.out()).contains("Part A: untested").doesNotContain("A01");
   }
 
   /** A course with the lab "lock", then Paxos; the student has the stubs of lock. */
@@ -201,7 +208,7 @@ class SubmitCommandTest {
 
     assertThat(lab.run("submit")).isZero();
     assertThat(lab.out())
-        .startsWith("target/lab/submission-A.zip: ")
+        .startsWith("target/lab/submission-paxos.zip: ")
         .contains("  in   PaxosPeer.java, ")
         .doesNotContain("LockServer.java");
 
@@ -239,7 +246,7 @@ class SubmitCommandTest {
         server, Files.readString(server).replace("Env env) {}", "Env env) { env.log(\"up\"); }"));
 
     assertRefused(
-        "you have begun several labs: lock, Paxos; name the one to hand in, such as --lab A",
+        "you have begun several labs: lock, Paxos; name the one to hand in, such as --lab Paxos",
         "submit");
 
     assertThat(lab.run("submit", "--lab", "lock")).isZero();
@@ -247,8 +254,10 @@ class SubmitCommandTest {
         .startsWith("target/lab/submission.zip: ")
         .contains("  in   LockServer.java, ")
         .doesNotContain("PaxosPeer.java");
-    assertThat(lab.run("submit", "--lab", "A")).isZero();
-    assertThat(lab.out()).startsWith("target/lab/submission-A.zip: ");
+    for (String name : List.of("Paxos", "A", "part B")) {
+      assertThat(lab.run("submit", "--lab", name)).as(lab::err).isZero();
+      assertThat(lab.out()).startsWith("target/lab/submission-paxos.zip: ");
+    }
   }
 
   @Test

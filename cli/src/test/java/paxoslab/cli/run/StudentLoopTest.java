@@ -200,7 +200,7 @@ class StudentLoopTest {
 
     run("test --seed 1");
 
-    assertThat(lab.out()).contains("/ 310", "not run     A, ", "--lab all\n");
+    assertThat(lab.out()).contains("/ 310", "not run     A, ", "--lab A\n");
   }
 
   @Test
@@ -209,7 +209,7 @@ class StudentLoopTest {
 
     run("test --seed 1");
 
-    assertThat(lab.out()).contains("/ 760", "not run     B, ", "--lab all\n");
+    assertThat(lab.out()).contains("/ 760", "not run     B, ", "--lab B\n");
   }
 
   @Test

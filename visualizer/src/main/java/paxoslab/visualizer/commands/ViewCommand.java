@@ -20,6 +20,7 @@ import javafx.beans.InvalidationListener;
 import javafx.stage.Window;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.HeldErrorOutput;
+import paxoslab.cli.common.LabNames;
 import paxoslab.cli.common.ReportOption;
 import paxoslab.cli.common.SandboxOption;
 import paxoslab.cli.common.StoredRuns;
@@ -144,6 +145,7 @@ final class ViewCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    lab = lab == null ? null : LabNames.canonical(lab, ProjectRoot.ofProcess());
     StoredRuns runs = reportOption.storedRuns(ProjectRoot.ofProcess());
     Path run = trace == null ? null : readableAgain(runs.trace(trace, trace));
     refuseWhatCannotBe(run);
