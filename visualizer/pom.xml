@@ -44,6 +44,12 @@
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
+    <!-- Writes a run's slides as a PDF, and embeds the fonts in it. -->
+    <dependency>
+      <groupId>org.apache.pdfbox</groupId>
+      <artifactId>pdfbox</artifactId>
+      <version>3.0.8</version>
+    </dependency>
     <!-- "./lab release" turns the handouts into web pages, with GitHub's extensions. It runs
          only in a checkout, so no zip includes these jars (LabClassPath). -->
     <dependency>

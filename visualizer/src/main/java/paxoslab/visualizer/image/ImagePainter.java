@@ -5,6 +5,7 @@ import java.awt.Color;
 import java.awt.FontFormatException;
 import java.awt.Graphics2D;
 import java.awt.RenderingHints;
+import java.awt.Shape;
 import java.awt.font.FontRenderContext;
 import java.awt.geom.Ellipse2D;
 import java.awt.geom.Path2D;
@@ -49,6 +50,13 @@ public record ImagePainter(Graphics2D graphics) {
   public static TextMeasure measure() {
     FontRenderContext smooth = new FontRenderContext(null, true, true);
     return (text, font) -> font(font, text).getStringBounds(text, smooth).getWidth();
+  }
+
+  /** The shape of a text as this painter writes it. */
+  static Shape outline(Mark.Words words) {
+    return font(words.font(), words.text())
+        .createGlyphVector(new FontRenderContext(null, true, true), words.text())
+        .getOutline((float) words.left().x(), (float) words.left().y());
   }
 
   /** The lab's own face; another for characters that it lacks. */
@@ -106,14 +114,14 @@ public record ImagePainter(Graphics2D graphics) {
     graphics.draw(path(points));
   }
 
-  private static Path2D path(List<Point> points) {
+  static Path2D path(List<Point> points) {
     Path2D path = new Path2D.Double();
     path.moveTo(points.get(0).x(), points.get(0).y());
     points.stream().skip(1).forEach(p -> path.lineTo(p.x(), p.y()));
     return path;
   }
 
-  private static Ellipse2D circle(Point centre, double radius) {
+  static Ellipse2D circle(Point centre, double radius) {
     return new Ellipse2D.Double(centre.x() - radius, centre.y() - radius, 2 * radius, 2 * radius);
   }
 }
