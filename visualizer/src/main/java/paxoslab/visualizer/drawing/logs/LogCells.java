@@ -131,7 +131,7 @@ public final class LogCells {
       if (cell.status() == Cell.Status.DECIDED) {
         drawn.add(Symbol.DECIDED);
       }
-      int fill = down ? colour : readableFill(colour);
+      int fill = down ? colour : new RunPalette(run, theme).fillBehindText(colour);
       drawTinted(cell, place, fill, down ? theme.text() : RunPalette.contrastingInk(fill));
     } else {
       drawn.add(Symbol.TENTATIVE);
@@ -139,14 +139,6 @@ public final class LogCells {
       sketch.box(box.grown(-sketch.px(2)), /* arc= */ 2, theme.ground());
       drawText(cell, place, down ? theme.muted() : theme.text());
     }
-  }
-
-  /** The light theme's colours are made for lines on white, and too dark behind black text. */
-  private int readableFill(int colour) {
-    Theme theme = sketch.theme();
-    boolean needsSameInkAsPage =
-        RunPalette.contrastingInk(colour) == RunPalette.contrastingInk(theme.ground());
-    return theme.equals(Theme.LIGHT) && needsSameInkAsPage ? theme.faint(colour, 0.5) : colour;
   }
 
   /** Draws the ellipsis for hidden cells, which says whether the server has learned them all. */
@@ -158,7 +150,7 @@ public final class LogCells {
     int ink = theme.second();
     // Filled, the last one would seem to include the positions that are only proposed.
     if (telling.status() == Cell.Status.DECIDED && !isLast) {
-      int fill = down ? colour : readableFill(colour);
+      int fill = down ? colour : new RunPalette(run, theme).fillBehindText(colour);
       sketch.box(box, /* arc= */ 4, fill);
       ink = down ? theme.text() : RunPalette.contrastingInk(fill);
     } else if (!telling.decided()) {
