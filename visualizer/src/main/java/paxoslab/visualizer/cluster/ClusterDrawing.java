@@ -203,7 +203,12 @@ public final class ClusterDrawing {
     StatePanel state = new StatePanel(run, now, named, nodes, fields, pen);
     double ringHeight = height - captionHeight - majorityCaptionsHeight();
     Ring ring = new Ring(run, new Box(MARGIN, captionHeight, ringRight - MARGIN, ringHeight));
-    MessageMarks messages = drawRing(pen, ring, state, overlay);
+    // A tally could answer a lecture's question.
+    CampaignMarks campaigns =
+        questionIsOpen
+            ? CampaignMarks.none(run, pen)
+            : new CampaignMarks(run, now.index(), Math.max(0, instance), pen);
+    MessageMarks messages = drawRing(pen, ring, state, campaigns, overlay);
     targets = new ClusterTargets(run, scale, ring, messages, state.cards, headlineRows);
     drawDragLine(pen, scale);
 
@@ -220,7 +225,9 @@ public final class ClusterDrawing {
     if (explanation != null) {
       drawViolation(pen, explanation, belowState);
     } else if (!questionIsOpen) {
-      drawHeadlines(pen, pastHeadlines(), belowState);
+      double top = campaigns.drawList(belowState);
+      drawHeadlines(
+          pen, pastHeadlines(), new Box(panel.x(), top, panel.width(), panel.bottom() - top));
     }
 
     Drawing drawing = new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
@@ -267,10 +274,12 @@ public final class ClusterDrawing {
   }
 
   /** Draws the ring's layers from back to front, and returns the drawn messages. */
-  private MessageMarks drawRing(Pen pen, Ring ring, StatePanel state, Overlay overlay) {
+  private MessageMarks drawRing(
+      Pen pen, Ring ring, StatePanel state, CampaignMarks campaigns, Overlay overlay) {
     int blamed = violation != null && isBug() ? violation.peer() : NodeMarks.NO_NODE;
-    NodeMarks servers = new NodeMarks(run, now, instance, state.nodesWithFields(), ring, pen);
-    MessageMarks messages = new MessageMarks(run, now, ring, pen);
+    NodeMarks servers =
+        new NodeMarks(run, now, instance, state.nodesWithFields(), ring, pen, campaigns);
+    MessageMarks messages = new MessageMarks(run, now, ring, pen, campaigns);
     servers.drawLinks();
     if (majorityCaptionsHeight() > 0) {
       int lastRevealed = questionIsOpen ? MajorityMarks.BEFORE_FIRST_EVENT : now.index();

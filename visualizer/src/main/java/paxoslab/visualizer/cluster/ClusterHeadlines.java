@@ -19,8 +19,8 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
  * Lists the notable events of a run, each with a one-line headline such as "s1 crashes", for the
- * cluster view. They are the faults and the protocol's progress: elections, retries, decisions and
- * recovered values.
+ * cluster view. They are the faults and the protocol's progress: elections, preemptions, retries,
+ * decisions and recovered values.
  */
 public final class ClusterHeadlines {
   private final Timeline run;
@@ -53,6 +53,7 @@ public final class ClusterHeadlines {
       // With clients, each operation already has three headlines.
       Majority.findAll(run).stream().filter(Majority::choosesValue).forEach(this::addChosen);
     }
+    Campaigns.of(run).preemptions().forEach(this::addPreemption);
     RetryHeadlines retries = new RetryHeadlines(run);
     Map<Integer, String> splitVotes = SplitVotes.findHeadlines(run);
     for (int i = 0; i < run.size(); i++) {
@@ -74,6 +75,20 @@ public final class ClusterHeadlines {
   private void addChosen(Majority majority) {
     String text = "A majority has accepted %s in instance %d: it is chosen";
     addProgress(majority.index(), text.formatted(majority.quotedValue(), majority.position()));
+  }
+
+  private void addPreemption(Campaigns.Preemption preemption) {
+    Campaign loser = preemption.loser();
+    String text = "%s preempts %s%s: %d of %d have promised a ballot above %d";
+    addProgress(
+        preemption.index(),
+        text.formatted(
+            run.laneName(preemption.rival()),
+            run.laneName(loser.proposer()),
+            protocol.logTerms().orElseThrow().positionSuffix(loser.instance()),
+            preemption.acceptors(),
+            Ring.groupOf(loser.proposer(), run).size(),
+            loser.ballot()));
   }
 
   private void addProgress(int index, String text) {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.cluster.MessageLabelPlacer.Label;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
@@ -24,10 +24,9 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
  * {@link Ring}.
  *
  * <p>An arrow grows from its sender as the message travels, and ends in a cross if nobody receives
- * it. Its label follows the arrowhead, and is filled for a request and outlined for a reply. If
- * that place is taken, the label moves aside, and if that fails, it is shortened. A
- * <em>routine</em> message, such as a heartbeat, is drawn faintly. A <em>past</em> message, which
- * has already ended, is a thin trail with a square label.
+ * it. Its label, which {@link MessageLabelPlacer} places, is filled for a request and outlined for
+ * a reply. A <em>routine</em> message, such as a heartbeat, is drawn faintly. A <em>past</em>
+ * message, which has already ended, is a thin trail with a square label.
  *
  * <p>Call {@link #drawArrows}, then draw the nodes, and then call {@link #drawLabels}. Sizes are in
  * pixels.
@@ -37,15 +36,10 @@ final class MessageMarks {
   static final int NO_SELECTION = -1;
 
   /** An arrow's offset to the right of its link, so that the two directions stay apart. */
-  private static final double LINK_OFFSET = 7;
+  static final double LINK_OFFSET = 7;
 
-  /**
-   * The offsets from its preferred place that a label tries, in order. An offset's x runs along the
-   * arrow, and its y across it.
-   */
-  private static final List<Point> LABEL_SHIFTS = labelShifts();
-
-  private static final int MAX_SHIFTS_OF_OPTIONAL_LABEL = 24;
+  /** The side of the square around a cross that labels keep out of. */
+  private static final double CROSS_CLEARANCE = 32;
 
   /** A click within this many pixels of an arrowhead selects the message. */
   private static final double CLICK_RADIUS = 24;
@@ -55,6 +49,7 @@ final class MessageMarks {
   private final Ring ring;
   private final Pen pen;
   private final RunPalette palette;
+  private final CampaignMarks campaigns;
   private final List<PlacedArrow> placedArrows = new ArrayList<>();
 
   private final Map<PlacedArrow, Label> labels = new LinkedHashMap<>();
@@ -62,43 +57,21 @@ final class MessageMarks {
   /** The numbers by which a slide's captions refer to a message. */
   private final Map<Arrow, List<Integer>> numbers = new HashMap<>();
 
-  /** A placed label. Its box includes the discs with the message's numbers. */
-  private record Label(String text, Box box) {}
-
   /** Identifies the messages of one broadcast. */
   private record Broadcast(int sender, String labelText) {}
 
-  /**
-   * The geometry of a message's arrow.
-   *
-   * @param lastLegStart the point at which the arrow bends to avoid a node; {@code start} if it is
-   *     straight
-   * @param hasOptionalLabel true if the label is omitted when there is no free place for it
-   */
-  private record PlacedArrow(
-      Flight flight, Point start, Point lastLegStart, Point tip, boolean hasOptionalLabel) {}
-
+  /** Colours every message by its phase or term, as on a slide. */
   MessageMarks(Timeline run, PlaybackMoment now, Ring ring, Pen pen) {
+    this(run, now, ring, pen, CampaignMarks.none(run, pen));
+  }
+
+  MessageMarks(Timeline run, PlaybackMoment now, Ring ring, Pen pen, CampaignMarks campaigns) {
+    this.campaigns = campaigns;
     this.run = run;
     this.now = now;
     this.ring = ring;
     this.pen = pen;
     this.palette = new RunPalette(run, pen.theme);
-  }
-
-  /**
-   * A grid of offsets, nearest first. Moving off the arrow costs four times as much as moving along
-   * it.
-   */
-  private static List<Point> labelShifts() {
-    List<Point> shifts = new ArrayList<>();
-    for (int along = -14; along <= 6; along++) {
-      for (int across = -7; across <= 7; across++) {
-        shifts.add(new Point(12.0 * along, -10.0 * across));
-      }
-    }
-    shifts.sort(Comparator.comparingDouble(shift -> Math.abs(shift.x()) + 4 * Math.abs(shift.y())));
-    return List.copyOf(shifts);
   }
 
   /**
@@ -141,9 +114,13 @@ final class MessageMarks {
   /** Draws the labels and crosses. Call it after drawing the nodes, whose captions they avoid. */
   void drawLabels(int selectedSend) {
     MessageLabelTexts texts = new MessageLabelTexts(run, now);
+    MessageLabelPlacer placer = new MessageLabelPlacer(ring, pen, placedArrows);
     for (PlacedArrow message : placedArrows) {
       boolean isSelected = message.flight().arrow().start() == selectedSend;
-      Label label = placeLabel(message, texts.candidates(message.flight(), isSelected));
+      Flight flight = message.flight();
+      Label label =
+          placer.place(
+              message, texts.candidates(flight, isSelected), font(flight), numbers(flight).size());
       if (label != null) {
         labels.put(message, label);
         ring.reserve(label.box().grown(1));
@@ -195,10 +172,6 @@ final class MessageMarks {
     return flight.endsUnreceived() && now.micros() >= flight.end() && !flight.isInFlight(now);
   }
 
-  private static double headSize(Flight flight) {
-    return flight.routine() || flight.isPast() ? 10 : 14;
-  }
-
   private Font font(Flight flight) {
     if (flight.routine()) {
       return Pen.SMALL;
@@ -233,77 +206,14 @@ final class MessageMarks {
       angle = turn.angleTo(receiver);
       tip = Pen.ahead(lastLegStart, angle, covered - firstLeg);
     }
-    ring.reserve(Box.around(tip, headSize(flight), headSize(flight)));
+    double clearance = isCrossedOut(flight) ? CROSS_CLEARANCE : PlacedArrow.headSize(flight);
+    ring.reserve(Box.around(tip, clearance, clearance));
     return new PlacedArrow(flight, start, lastLegStart, tip, hasOptionalLabel);
   }
 
-  /**
-   * Places the first text for which there is a free place. If there is none, returns null for an
-   * optional label, and otherwise the placement that overlaps least.
-   */
-  private @Nullable Label placeLabel(PlacedArrow message, List<String> texts) {
-    Flight flight = message.flight();
-    boolean isRequired = !message.hasOptionalLabel() || !numbers(flight).isEmpty();
-    double angle = message.lastLegStart().angleTo(message.tip());
-    double height = font(flight).size() + 9;
-    Label best = null;
-    double leastOverlap = Double.POSITIVE_INFINITY;
-    for (String text : texts) {
-      double width =
-          pen.width(text, font(flight)) + 16 + 2 * Pen.NUMBER_RADIUS * numbers(flight).size();
-      Point preferred = preferredLabelCentre(message, width, height);
-      for (Point shift :
-          isRequired ? LABEL_SHIFTS : LABEL_SHIFTS.subList(0, MAX_SHIFTS_OF_OPTIONAL_LABEL)) {
-        Point centre = Pen.beside(Pen.ahead(preferred, angle, shift.x()), angle, shift.y());
-        Box box = ring.moveInside(Box.around(centre, width, height));
-        double overlap = ring.overlap(box);
-        if (overlap == 0) {
-          return new Label(text, box);
-        } else if (overlap < leastOverlap) {
-          best = new Label(text, box);
-          leastOverlap = overlap;
-        }
-      }
-    }
-    return isRequired ? best : null;
-  }
-
-  /** Behind the arrowhead, or just outside the sender while the arrow is shorter than the label. */
-  private Point preferredLabelCentre(PlacedArrow message, double width, double height) {
-    if (message.flight().isPast() && !message.flight().arrow().loopback()) {
-      return stackedLabelCentre(message, height);
-    }
-    Point bend = message.lastLegStart();
-    double angle = bend.angleTo(message.tip());
-    // The distance from the label's centre to its edge, in the direction of the arrow.
-    double halfExtent =
-        Math.min(width / Math.abs(Math.cos(angle)), (height + 10) / Math.abs(Math.sin(angle))) / 2;
-    double arrowLength = message.start().distance(bend) + bend.distance(message.tip());
-    double behindTip =
-        Math.min(arrowLength - halfExtent - 2, headSize(message.flight()) + 4 + halfExtent);
-    return Pen.ahead(message.tip(), angle, -behindTip);
-  }
-
-  /** Stacks the labels of a link's past messages in the middle of that link. */
-  private Point stackedLabelCentre(PlacedArrow message, double height) {
-    List<PlacedArrow> stack =
-        placedArrows.stream()
-            .filter(other -> other.flight().isPast() && link(other).equals(link(message)))
-            // The label of the upper arrow goes on top.
-            .sorted(Comparator.comparingDouble(other -> other.start().y() + other.tip().y()))
-            .toList();
-    double row = stack.indexOf(message) - (stack.size() - 1) / 2.0;
-    Point middle = message.lastLegStart().toward(message.tip(), 0.5);
-    double angle = message.lastLegStart().angleTo(message.tip());
-    return Pen.beside(middle, angle, -LINK_OFFSET).plus(0, row * (height + 4));
-  }
-
-  private static Set<Integer> link(PlacedArrow message) {
-    return Set.copyOf(List.of(message.flight().arrow().from(), message.flight().arrow().to()));
-  }
-
   private int colourOf(Flight flight) {
-    return pen.theme.faint(palette.arrowInk(flight.arrow()), flight.routine() ? 0.7 : 1);
+    int ink = campaigns.arrowInk(flight.arrow()).orElse(palette.arrowInk(flight.arrow()));
+    return pen.theme.faint(ink, flight.routine() ? 0.7 : 1);
   }
 
   private void drawArrow(PlacedArrow message) {
@@ -311,7 +221,7 @@ final class MessageMarks {
     if (flight.arrow().loopback()) {
       return;
     }
-    double size = headSize(flight);
+    double size = PlacedArrow.headSize(flight);
     double angle = message.lastLegStart().angleTo(message.tip());
     Point neck = Pen.ahead(message.tip(), angle, -size);
 
@@ -359,8 +269,9 @@ final class MessageMarks {
       pen.fill(box, corner, theme.faint(colour, 0.3));
       textColour = theme.text();
     } else {
-      pen.fill(box, corner, colour);
-      textColour = RunPalette.contrastingInk(colour);
+      int fill = palette.fillBehindText(colour);
+      pen.fill(box, corner, fill);
+      textColour = RunPalette.contrastingInk(fill);
     }
     pen.text(label.text(), box.centre(), font(flight), textColour, Pen.CENTRE);
   }

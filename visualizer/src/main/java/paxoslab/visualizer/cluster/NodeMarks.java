@@ -27,13 +27,32 @@ import paxoslab.visualizer.playback.protocol.Protocol;
  * @param ring the nodes' positions
  */
 record NodeMarks(
-    Timeline run, PlaybackMoment now, int instance, List<NodeState> nodes, Ring ring, Pen pen) {
+    Timeline run,
+    PlaybackMoment now,
+    int instance,
+    List<NodeState> nodes,
+    Ring ring,
+    Pen pen,
+    CampaignMarks campaigns) {
   static final int NO_NODE = -1;
 
   private static final double MAX_CAPTION_WIDTH = 260;
 
+  /** The part of the radius that a server's rim covers, in pixels. */
+  private static final double RIM_WIDTH = 3;
+
+  private static final double CLOCK_RADIUS = 11;
+  private static final double SHRINK_STEP = 0.05;
+  private static final double MIN_SHRINK = 0.3;
+
   /** The gap at each end of a segment of a candidate's rim, as a fraction of the circle. */
   private static final double SEGMENT_GAP = 0.022;
+
+  /** Shows no tallies and no rivals' colours, as on a slide. */
+  NodeMarks(
+      Timeline run, PlaybackMoment now, int instance, List<NodeState> nodes, Ring ring, Pen pen) {
+    this(run, now, instance, nodes, ring, pen, CampaignMarks.none(run, pen));
+  }
 
   /** The places for a line of text in a server's circle. */
   private enum TextLine {
@@ -140,17 +159,19 @@ record NodeMarks(
     NodeState node = nodes.get(lane);
     Point centre = ring.centreOf(lane);
     double radius = ring.radius(lane);
-    int colour = new RunPalette(run, theme).termInk(node.epoch());
+    int colour = campaigns.serverInk(lane).orElse(new RunPalette(run, theme).termInk(node.epoch()));
+    Set<Integer> tally = campaigns.tally(lane).map(Campaign.Tally::voters).orElse(votes);
     int ink = theme.text();
     if (node.down()) {
       pen.disc(centre, radius, theme.ground());
       pen.ring(centre, radius, /* width= */ 1, theme.muted());
       ink = theme.muted();
     } else if (node.leads()) {
-      pen.disc(centre, radius + 1, colour);
-      ink = RunPalette.contrastingInk(colour);
-    } else if (votes != null) {
-      drawCandidate(lane, votes.size(), colour);
+      int fill = new RunPalette(run, theme).fillBehindText(colour);
+      pen.disc(centre, radius + 1, fill);
+      ink = RunPalette.contrastingInk(fill);
+    } else if (tally != null) {
+      drawCandidate(lane, tally.size(), colour);
     } else {
       pen.disc(centre, radius, theme.faint(colour, 0.14));
       pen.ring(centre, radius, /* width= */ 3, colour);
@@ -158,7 +179,7 @@ record NodeMarks(
     drawNameAndState(lane, ink);
   }
 
-  /** A candidate's rim has a segment for each server, and its votes fill them. */
+  /** A candidate's or proposer's rim has a segment for each server, and its votes fill them. */
   private void drawCandidate(int lane, int votes, int colour) {
     Point centre = ring.centreOf(lane);
     double voters = Ring.groupOf(lane, run).size();
@@ -192,7 +213,7 @@ record NodeMarks(
       drawBoldLine(lane, run.laneName(lane), TextLine.NAME_ALONE, ink);
     } else if (fitsOneLine || lastSpace < 0) {
       drawBoldLine(lane, run.laneName(lane), TextLine.NAME_ABOVE_STATE, ink);
-      drawBoldLine(lane, state, TextLine.STATE, ink);
+      drawBoldLine(lane, state + instanceSuffix, TextLine.STATE, ink);
     } else {
       // Split a state such as "promised 12", so that its number can be read across a lecture hall.
       drawBoldLine(lane, run.laneName(lane), TextLine.NAME_AT_TOP, ink);
@@ -207,14 +228,18 @@ record NodeMarks(
     }
   }
 
-  /**
-   * Writes a line of text, and shrinks it to 90% of the circle's width at that height if necessary.
-   */
+  /** Writes a line of text, and shrinks it until its corners lie inside the circle's rim. */
   private void drawBoldLine(int lane, String text, TextLine line, int ink) {
     double radius = ring.radius(lane);
-    double maxWidth = 1.8 * radius * Math.sqrt(1 - line.offset * line.offset);
     double fontSize = line.fontSize * radius;
-    double shrink = Math.min(1, maxWidth / pen.width(text, new Font(fontSize, /* bold= */ true)));
+    double shrink = 1;
+    for (; shrink > MIN_SHRINK; shrink -= SHRINK_STEP) {
+      double halfWidth = pen.width(text, new Font(fontSize * shrink, /* bold= */ true)) / 2;
+      double outerEdge = Math.abs(line.offset) * radius + Pen.BASELINE_OFFSET * fontSize * shrink;
+      if (Math.hypot(halfWidth, outerEdge) <= radius - RIM_WIDTH) {
+        break;
+      }
+    }
     Point centre = ring.centreOf(lane).plus(0, line.offset * radius);
     pen.text(text, centre, new Font(fontSize * shrink, /* bold= */ true), ink, Pen.CENTRE);
   }
@@ -233,6 +258,11 @@ record NodeMarks(
             .filter(anyWait -> anyWait.lane() == lane)
             .reduce((_, last) -> last)
             .orElse(null);
+    if (RunAnimation.of(run).hasJustTimedOut(lane, now) && Ring.groups(run).size() == 1) {
+      drawClock(lane, "timeout", theme.text());
+    } else if (wait != null && !wait.disk()) {
+      drawClock(lane, "", theme.muted());
+    }
     if (wait != null) {
       double remainingMicros = wait.end() - now.micros();
       int ink = wait.disk() ? theme.text() : theme.muted();
@@ -255,6 +285,22 @@ record NodeMarks(
     } else {
       drawCaption(lane, caption, ring.captionCentre(lane), Pen.TEXT, theme.second());
     }
+  }
+
+  /** Draws a clock, and a text after it, on the side of a server that faces the middle. */
+  private void drawClock(int lane, String text, int ink) {
+    Point server = ring.centreOf(lane);
+    double side = server.x() > ring.middleOf(Ring.groupOf(lane, run)).x() + 1 ? -1 : 1;
+    Point at = server.plus(side * (ring.radius(lane) + 10 + CLOCK_RADIUS), -ring.radius(lane) / 2);
+    pen.disc(at, CLOCK_RADIUS, pen.theme.ground());
+    pen.ring(at, CLOCK_RADIUS, /* width= */ 2, ink);
+    pen.path(
+        List.of(at.plus(0, -0.6 * CLOCK_RADIUS), at, at.plus(0.5 * CLOCK_RADIUS, 0)),
+        /* width= */ 2,
+        ink);
+    ring.reserve(Box.around(at, 2 * CLOCK_RADIUS, 2 * CLOCK_RADIUS));
+    double width = pen.width(text, Pen.LABEL);
+    drawCaption(lane, text, at.plus(side * (CLOCK_RADIUS + 6 + width / 2), 0), Pen.LABEL, ink);
   }
 
   /** A caption such as "candidate: 2 of 5, needs 3". */

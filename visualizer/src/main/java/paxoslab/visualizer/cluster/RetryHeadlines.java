@@ -20,7 +20,7 @@ record RetryHeadlines(Timeline run) {
     Proposers proposers = Proposers.of(run);
     if (run.carries(index) instanceof PrepareArgs prepare) {
       if (proposers.beginsRetry(index) && !proposers.ownValues(index).isEmpty()) {
-        return Optional.of(run.laneName(lane) + " retries with ballot " + prepare.n());
+        return Optional.of(describeRetry(index, prepare));
       }
     } else if (run.carries(index) instanceof AcceptArgs accept) {
       if (proposers.firstAccept(index) == index && proposers.adopts(index)) {
@@ -35,6 +35,17 @@ record RetryHeadlines(Timeline run) {
       }
     }
     return Optional.empty();
+  }
+
+  private String describeRetry(int index, PrepareArgs prepare) {
+    Campaigns campaigns = Campaigns.of(run);
+    String reason =
+        campaigns
+            .latest(prepare.seq(), run.lane(index), index - 1)
+            .flatMap(failed -> campaigns.victor(failed, index))
+            .map(rival -> ", preempted by " + run.laneName(rival) + ",")
+            .orElse("");
+    return run.laneName(run.lane(index)) + reason + " retries with ballot " + prepare.n();
   }
 
   private String describeAdoption(int lane, AcceptArgs accept, List<Object> ownValues) {

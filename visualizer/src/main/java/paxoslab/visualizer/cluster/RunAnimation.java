@@ -51,6 +51,9 @@ public final class RunAnimation {
    */
   private final Map<Wait, Integer> firstEventByWait = new LinkedHashMap<>();
 
+  /** The indexes of the timers and timeouts that end a wait. */
+  private final BitSet expiries = new BitSet();
+
   private final NavigableSet<Double> stops = new TreeSet<>();
   private final PlaybackPace pace;
 
@@ -168,6 +171,7 @@ public final class RunAnimation {
   private void addTimerWaitBefore(int sendIndex, long idleSince) {
     int trigger = Origins.timerTrigger(run, sendIndex);
     if (trigger >= 0 && idleSince < run.time(trigger)) {
+      expiries.set(trigger);
       firstEventByWait.putIfAbsent(
           new Wait(run.lane(sendIndex), idleSince, run.time(trigger), /* disk= */ false), -1);
     }
@@ -184,6 +188,12 @@ public final class RunAnimation {
       }
     }
     return visible;
+  }
+
+  /** True if the moment's event is a node's immediate reaction to the end of its timer. */
+  boolean hasJustTimedOut(int lane, PlaybackMoment now) {
+    int expiry = expiries.previousSetBit(now.index());
+    return expiry >= 0 && run.lane(expiry) == lane && run.time(expiry) == run.time(now.index());
   }
 
   /** The waits that are in progress. */

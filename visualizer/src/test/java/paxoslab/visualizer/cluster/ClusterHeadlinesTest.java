@@ -27,7 +27,7 @@ class ClusterHeadlinesTest {
         .filteredOn(text -> text.matches(".*(majority|retries|adopts).*"))
         .containsExactly(
             "A majority has accepted \"together\" in instance 0: it is chosen",
-            "p0 retries with ballot 6",
+            "p0, preempted by p1, retries with ballot 6",
             "p0 adopts \"together\" instead of its own \"alone\"");
   }
 

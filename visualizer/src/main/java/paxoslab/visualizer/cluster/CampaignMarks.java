@@ -1,0 +1,110 @@
+package paxoslab.visualizer.cluster;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Phase;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Votes;
+import paxoslab.visualizer.playback.narration.VoteTally;
+
+/**
+ * Shows the Paxos proposers of one frame of the cluster view. Each has a tally, on its rim and in a
+ * list. Rivals also get a colour each, which their messages have instead of their phase's, and
+ * which an acceptor takes when it promises their ballot.
+ *
+ * @param index the last event that is shown
+ * @param instance the instance whose promises are shown
+ */
+record CampaignMarks(Timeline run, int index, int instance, Pen pen) {
+  private static final double ROW_HEIGHT = 25;
+  private static final double SWATCH_RADIUS = 8;
+
+  /** Shows no proposers. */
+  static CampaignMarks none(Timeline run, Pen pen) {
+    return new CampaignMarks(run, /* index= */ -1, /* instance= */ 0, pen);
+  }
+
+  Optional<Campaign.Tally> tally(int lane) {
+    return Campaigns.of(run).running(instance, lane, index).map(own -> own.tally(index, run));
+  }
+
+  /** The colour of a request or a vote of a rival. */
+  OptionalInt arrowInk(Arrow arrow) {
+    if (!arrow.phase().isVoting()
+        || arrow.rejected()
+        || run.matter().instance(arrow.start()) != instance) {
+      return OptionalInt.empty();
+    }
+    int proposer = arrow.kind() == Arrow.Kind.REPLY ? arrow.to() : arrow.from();
+    return rivalInk(proposer);
+  }
+
+  /** The colour of a server: its own while it proposes, or that of the rival it has voted for. */
+  OptionalInt serverInk(int lane) {
+    Optional<Campaign.Tally> tally = tally(lane);
+    if (tally.isPresent()) {
+      return OptionalInt.of(rivalInk(lane).orElse(pen.theme.phase(tally.get().phase())));
+    }
+    return Votes.of(run).grantsInForce(instance, lane, index).reversed().stream()
+        .filter(vote -> Votes.of(run).castAt(vote) <= index)
+        .findFirst()
+        .map(vote -> rivalInk(vote.proposer()))
+        .orElse(OptionalInt.empty());
+  }
+
+  private OptionalInt rivalInk(int proposer) {
+    if (Campaigns.of(run).inGroup(instance, proposer, index).findAny().isEmpty()) {
+      return OptionalInt.empty();
+    }
+    Theme theme = pen.theme;
+    // The colours that mean no phase come first.
+    List<Integer> inks =
+        List.of(theme.fourth(), theme.fifth(), theme.text(), theme.prepare(), theme.accept());
+    return Campaigns.of(run).rivalNumber(instance, proposer, index).stream()
+        .map(number -> inks.get(number % inks.size()))
+        .findFirst();
+  }
+
+  /** Lists the proposers at the top of an area, and returns the y coordinate below them. */
+  double drawList(Box area) {
+    double top = area.y();
+    for (int lane : run.peerLanes()) {
+      Campaign campaign = Campaigns.of(run).running(instance, lane, index).orElse(null);
+      if (campaign != null && top + ROW_HEIGHT <= area.bottom()) {
+        drawRow(campaign, new Point(area.x(), top + ROW_HEIGHT / 2), area.right());
+        top += ROW_HEIGHT;
+      }
+    }
+    return top == area.y() ? top : top + ROW_HEIGHT / 3;
+  }
+
+  private void drawRow(Campaign campaign, Point left, double right) {
+    int ink = serverInk(campaign.proposer()).orElseThrow();
+    pen.disc(left.plus(SWATCH_RADIUS, 0), SWATCH_RADIUS, ink);
+    String name = "%s, ballot %d".formatted(run.laneName(campaign.proposer()), campaign.ballot());
+    Point at = left.plus(3 * SWATCH_RADIUS, 0);
+    at = at.plus(pen.text(name, at, Pen.LABEL, pen.theme.words(ink), Pen.LEFT) + 10, 0);
+    String text = pen.fit(describe(campaign), Pen.TEXT, right + 12 - at.x());
+    pen.text(text, at, Pen.TEXT, pen.theme.text(), Pen.LEFT);
+  }
+
+  /** Such as {@code promises: 2 of 5, needs 3}, or {@code promises: 2 of 5, preempted by p2}. */
+  private String describe(Campaign campaign) {
+    Campaign.Tally tally = campaign.tally(index, run);
+    int votes = tally.voters().size();
+    String count = VoteTally.describe(votes, campaign.proposer(), run);
+    Campaigns.Preemption preemption = Campaigns.of(run).preemption(campaign, index).orElse(null);
+    if (preemption != null || tally.ownVoteIsUnknown()) {
+      int servers = Ring.groupOf(campaign.proposer(), run).size();
+      count =
+          (tally.ownVoteIsUnknown() ? votes + " from others" : votes + " of " + servers)
+              + (preemption == null ? "" : ", preempted by " + run.laneName(preemption.rival()));
+    }
+    return (tally.phase() == Phase.PREPARE ? "promises: " : "accepts: ") + count;
+  }
+}
