@@ -291,12 +291,9 @@ final class OutcomeEventSelector {
     if (events.isTarget(arrow) || isEarlierLostRequest(arrow)) {
       return true;
     }
-    // In Paxos, the rest of the target's broadcast matters, unless the diagram shows a bug.
+    // The rest of the target's broadcast matters, unless the diagram shows a bug.
     boolean receiverIsAlive = run.killedAt(arrow.to()) > arrow.start();
-    return isSentWithTarget(arrow)
-        && receiverIsAlive
-        && run.isPaxos()
-        && summary.buggyEvents().isEmpty();
+    return isSentWithTarget(arrow) && receiverIsAlive && summary.buggyEvents().isEmpty();
   }
 
   /**

@@ -43,7 +43,7 @@ final class QuestionEventSelector {
     BitSet kept = numbered.isEmpty() ? selectRecentSteps(lastEvent) : selectProof();
     // A server's messages to itself, and other losses, would distract from the question.
     kept.andNot(run.arrows().events(Arrow::loopback));
-    removeOtherLosses(kept);
+    removeOtherLosses(kept, lastEvent);
     events.addRequestOfReply(kept, targetSend);
     events.addMessages(
         kept,
@@ -84,16 +84,19 @@ final class QuestionEventSelector {
   }
 
   /**
-   * Removes all losses but the target's. In Paxos, those of its broadcast stay too, unless a proof
-   * is shown.
+   * Removes the lost messages, but for the target and, unless a proof is shown, the rest of its
+   * broadcast. Without its loss, a message would seem to be still in flight.
    */
-  private void removeOtherLosses(BitSet kept) {
-    boolean keepsBroadcast = numbered.isEmpty() && run.isPaxos();
+  private void removeOtherLosses(BitSet kept, int lastEvent) {
     for (Arrow arrow : run.arrows()) {
-      boolean stays =
-          keepsBroadcast ? events.isInTargetsStep(arrow.start()) : events.isTarget(arrow);
-      if (arrow.isLost() && !stays && arrow.end() >= 0) {
-        kept.clear(arrow.end());
+      if (!arrow.isLost() || arrow.end() < 0 || arrow.end() > lastEvent || events.isTarget(arrow)) {
+        continue;
+      }
+      boolean stays = numbered.isEmpty() && events.isInTargetsStep(arrow.start());
+      kept.set(arrow.end(), stays);
+      // The send of a Paxos message has no arrow by itself, but may hold a vote.
+      if (!run.isPaxosAlone()) {
+        kept.set(arrow.start(), stays);
       }
     }
   }
