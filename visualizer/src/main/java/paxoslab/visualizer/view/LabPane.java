@@ -23,6 +23,7 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.ScreenSwitcher.Presentation;
@@ -302,6 +303,13 @@ final class LabPane extends BorderPane implements Appearance, WhatIfHost {
     return lecture.stops.notes().containsKey(index());
   }
 
+  @Override
+  public boolean showsLectureOnRing() {
+    return screen() == screens.slide
+        && player.isLecture()
+        && lecture.stops.view(index()) == Note.View.CLUSTER;
+  }
+
   private boolean showsWhatIf() {
     return screens.showsWhatIf();
   }
@@ -429,7 +437,7 @@ final class LabPane extends BorderPane implements Appearance, WhatIfHost {
       StartView start =
           new StartView(
               gallery,
-              settings.file(""),
+              screens.isPresentationMode() ? null : settings.file(""),
               settings.recent(),
               this::openOrContinue,
               branches,

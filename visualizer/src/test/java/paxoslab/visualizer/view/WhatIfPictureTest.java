@@ -55,7 +55,21 @@ class WhatIfPictureTest {
     return after(lecture, List.of(KeyCode.END), keys);
   }
 
+  /** The same after other keys than End. It leaves the slides, so that the what-if has lanes. */
   private LabPane after(String lecture, List<KeyCode> way, KeyCode... keys) throws Exception {
+    LabPane pane = opened(lecture, way);
+    if (onScreen(pane::isPresenting)) {
+      press(pane, KeyCode.ESCAPE);
+    }
+    press(pane, KeyCode.W);
+    for (KeyCode key : keys) {
+      press(pane, key);
+    }
+    Toolkit.onScreen(() -> Toolkit.layout(pane));
+    return pane;
+  }
+
+  private LabPane opened(String lecture, List<KeyCode> way) throws Exception {
     WhatIfController.WhatIfFactory opener =
         trace -> GalleryRuns.whatIf(trace, null, SandboxPolicy.of(ProjectRoot.ofProcess()));
     LabPane pane = onScreen(() -> Toolkit.window(directory, directory, opener));
@@ -64,11 +78,6 @@ class WhatIfPictureTest {
     for (KeyCode key : way) {
       press(pane, key);
     }
-    press(pane, KeyCode.W);
-    for (KeyCode key : keys) {
-      press(pane, key);
-    }
-    Toolkit.onScreen(() -> Toolkit.layout(pane));
     return pane;
   }
 
@@ -85,6 +94,17 @@ class WhatIfPictureTest {
     Drawing drawing =
         legend ? onScreen(() -> lanes.legend(whatIf(pane).legend().frame())) : lower(pane);
     return drawing.marks(Mark.Words.class).stream().map(Mark.Words::text).toList();
+  }
+
+  @Test
+  void aWhatIfFromASlideWithTheRingStaysOnTheRing() throws Exception {
+    LabPane pane = opened("docs/gallery/03-why-promises", List.of(KeyCode.END));
+    for (KeyCode key : List.of(KeyCode.W, KeyCode.DIGIT2)) {
+      press(pane, key);
+      assertThat(onScreen(() -> pane.lookup(".what-if-ring").isVisible())).isTrue();
+      assertThat(whatIf(pane).lower().isVisible()).isFalse();
+    }
+    assertThat(pane.branches.hasChosen()).isTrue();
   }
 
   @Test

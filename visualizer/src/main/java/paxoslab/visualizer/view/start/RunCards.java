@@ -13,11 +13,10 @@ import javafx.scene.layout.HBox;
 import javafx.scene.layout.Pane;
 import javafx.scene.layout.VBox;
 import org.apache.commons.lang3.StringUtils;
-import paxoslab.visualizer.cluster.RingSlide;
+import paxoslab.visualizer.cluster.RingThumbnail;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
-import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
@@ -39,12 +38,10 @@ import paxoslab.visualizer.view.widgets.Styles;
  */
 record RunCards(Consumer<Path> open, Executor background) {
   /** A thumbnail's height, as a fraction of its card's width. */
-  private static final double THUMBNAIL_HEIGHT_RATIO = 0.265;
+  private static final double THUMBNAIL_HEIGHT_RATIO = 0.3;
 
   /** The minimum width of a banner's text, as a fraction of the banner's width. */
   private static final double BANNER_TEXT_WIDTH_RATIO = 0.265;
-
-  private static final double MIN_FONT_SIZE = 9;
 
   /** The cards for a lab's lectures. Each says what its lecture shows. */
   List<Node> lectureCards(List<Path> runs) {
@@ -88,17 +85,7 @@ record RunCards(Consumer<Path> open, Executor background) {
     if (stops.notes().isEmpty() || stops.view(0) != Note.View.CLUSTER) {
       return diagram.drawSmall(frame);
     }
-    // The middle of a lecture has messages in flight, and doesn't give away the ending.
-    int slide = List.copyOf(stops.notes().keySet()).get(stops.notes().size() / 2);
-    Drawing ring =
-        new RingSlide(run, stops, slide, /* questionIsOpen= */ false)
-            .draw(frame, CanvasPainter.measure());
-    List<Mark> legible =
-        ring.marks().stream()
-            .filter(
-                mark -> !(mark instanceof Mark.Words words && words.font().size() < MIN_FONT_SIZE))
-            .toList();
-    return new Drawing(ring.width(), ring.height(), ring.ground(), legible);
+    return new RingThumbnail(run, stops).draw(frame, CanvasPainter.measure());
   }
 
   Node failureCard(FailedTest failure) {

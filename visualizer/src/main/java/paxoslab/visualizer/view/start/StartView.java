@@ -71,14 +71,15 @@ public final class StartView extends BorderPane {
    * Creates the screen.
    *
    * @param gallery the folder with the recorded lectures
-   * @param output the folder with the traces of failed tests
+   * @param output the folder with the traces of failed tests; null to list none, because a class is
+   *     watching
    * @param recent the runs opened last, the latest first
    * @param startCluster starts a live cluster
    * @param background draws the thumbnails, which takes longer than showing the titles
    */
   public StartView(
       Path gallery,
-      Path output,
+      @Nullable Path output,
       List<Path> recent,
       Consumer<Path> open,
       WhatIfController manualRuns,
@@ -86,7 +87,8 @@ public final class StartView extends BorderPane {
       Executor background) {
     runCards = new RunCards(open, background);
     clusterPage = new ClusterPage(startCluster, background);
-    List<FailedTest> failures = FailedTest.readAll(output, MAX_FAILURES);
+    List<FailedTest> failures =
+        output == null ? List.of() : FailedTest.readAll(output, MAX_FAILURES);
     addFailures(failures);
     List<Path> failedTraces =
         failures.stream().map(FailedTest::trace).map(CourseLectures::normalize).toList();

@@ -15,6 +15,9 @@ import paxoslab.visualizer.branch.RunSummary;
 import paxoslab.visualizer.branch.WhatIfChange;
 import paxoslab.visualizer.branch.WhatIfDiagram;
 import paxoslab.visualizer.branch.WhatIfOutcome;
+import paxoslab.visualizer.cluster.WhatIfRing;
+import paxoslab.visualizer.drawing.canvas.Drawing;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.BallotAxis;
 import paxoslab.visualizer.drawing.layout.Content;
@@ -26,6 +29,8 @@ import paxoslab.visualizer.view.run.BoxPane;
 import paxoslab.visualizer.view.run.HeadlinePane;
 import paxoslab.visualizer.view.run.LanesView;
 import paxoslab.visualizer.view.run.OpenRun;
+import paxoslab.visualizer.view.widgets.CanvasPainter;
+import paxoslab.visualizer.view.widgets.CanvasView;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /**
@@ -57,7 +62,15 @@ final class CompareView extends BorderPane {
   /** The row below the diagram, with captions of numbered events or the cards of ballots. */
   final BoxPane bottomBoxes = Styles.styled(new BoxPane(), "steps");
 
-  private final VBox diagrams = new VBox(upperDiagram, lowerDiagram, bottomBoxes);
+  private final CanvasView ring =
+      Styles.styled(new CanvasView("The servers and their messages"), "what-if-ring");
+
+  private final VBox diagrams = new VBox(upperDiagram, lowerDiagram, ring, bottomBoxes);
+
+  /**
+   * True if the ring replaces the lower diagram, because the what-if continues a slide with one.
+   */
+  boolean drawsRing;
 
   /** True if the headline reports a violation. */
   private boolean showsViolation;
@@ -92,7 +105,7 @@ final class CompareView extends BorderPane {
     setBottom(tools);
     bottomBoxes.styleProperty().bind(headline.styleProperty());
     summaries.prefWidthProperty().bind(widthProperty().multiply(SUMMARY_WIDTH_FRACTION));
-    for (Region half : List.of(upperSummary, lowerSummary, upperDiagram, lowerDiagram)) {
+    for (Region half : List.of(upperSummary, lowerSummary, upperDiagram, lowerDiagram, ring)) {
       half.setMinSize(0, 0);
       half.setPrefHeight(0);
       VBox.setVgrow(half, Priority.ALWAYS);
@@ -105,7 +118,7 @@ final class CompareView extends BorderPane {
 
   @Override
   public void requestFocus() {
-    lowerDiagram.requestFocus();
+    (drawsRing ? ring : lowerDiagram).requestFocus();
   }
 
   /** Gives the summaries the largest font that fits. */
@@ -162,6 +175,8 @@ final class CompareView extends BorderPane {
     Styles.setShown(upperSummary, baselineRun != null && !newTexts.upper().equals(RunSummary.NONE));
     Styles.setStyleClass(diagrams, "two", summaries.isVisible());
     Styles.setShown(upperDiagram, upperSummary.isVisible());
+    Styles.setShown(lowerDiagram, !drawsRing);
+    Styles.setShown(ring, drawsRing);
     fitSummaryFont();
   }
 
@@ -172,9 +187,26 @@ final class CompareView extends BorderPane {
    * @param choice says whether that fate is still being asked, and whether the run is manual
    */
   void draw(int sendIndex, WhatIfLayout.Choice choice) {
+    if (drawsRing) {
+      show(
+          WhatIfRing.question(
+              run.timeline(), run.index(), choice.asks() ? sendIndex : NO_MARKED_MESSAGE));
+      return;
+    }
     WhatIfDiagram diagram =
         WhatIfDiagram.upTo(run.timeline(), run.index(), sendIndex, choice, showsViolation);
     lowerDiagram.showUpTo(run, diagram.last(), diagram.content());
+  }
+
+  private void show(WhatIfRing picture) {
+    ring.setPainter(frame -> picture.draw(frame, CanvasPainter.measure()));
+  }
+
+  /** The legend of the lanes. The ring labels its messages itself. */
+  Drawing legend(DrawingOptions frame) {
+    return drawsRing
+        ? new Drawing(frame.width(), frame.height(), frame.theme().ground(), List.of())
+        : lowerDiagram.legend(frame);
   }
 
   /** Draws two clusters that get the same messages, each with its captioned steps. */
@@ -215,7 +247,15 @@ final class CompareView extends BorderPane {
     WhatIfDiagram diagram =
         WhatIfDiagram.outcome(
             baseline().timeline(), run.timeline(), change, outcome, withoutChoice);
-    lowerDiagram.showUpTo(withoutChoice ? baseline() : run, diagram.last(), diagram.content());
+    OpenRun shown = withoutChoice ? baseline() : run;
+    if (drawsRing) {
+      List<Integer> numbered = outcome.summary(withoutChoice).events();
+      show(
+          WhatIfRing.outcome(
+              shown.timeline(), diagram.last(), change.sendIn(shown.timeline()), numbered));
+    } else {
+      lowerDiagram.showUpTo(shown, diagram.last(), diagram.content());
+    }
     bottomBoxes.show(BoxPane.forSummary(outcome.summary(withoutChoice)));
     Styles.setStyleClass(this, "result", true);
   }

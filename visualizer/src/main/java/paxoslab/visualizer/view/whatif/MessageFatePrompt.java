@@ -101,7 +101,7 @@ final class MessageFatePrompt {
     } else {
       new QuestionScreen(controller, session, run).show();
     }
-    controller.toolbar.legend.setPainter(controller.view.lowerDiagram::legend);
+    controller.toolbar.legend.setPainter(controller.view::legend);
   }
 
   void showBaseline(boolean shown) {

@@ -252,7 +252,7 @@ final class QuestionScreen {
     String detail;
     if (branch.isPrerecorded()) {
       detail =
-          RecordedWhatIfs.INVITATION
+          (view.drawsRing ? "Choose one." : RecordedWhatIfs.INVITATION)
               + (session.suggestedMessages().size() > 1 ? " " + ARROW_KEYS_HINT : "");
     } else if (!isRootBranch()) {
       detail = "Your choice to " + branch.title() + " stays; Ctrl+Z takes it back.";

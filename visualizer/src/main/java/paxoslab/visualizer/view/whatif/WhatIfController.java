@@ -158,7 +158,7 @@ public final class WhatIfController {
       }
       window.showMainScreen();
     } else if (session != null) {
-      returnIndex = window.run().index();
+      rememberOrigin();
       enter(session, returnIndex);
     } else if (window.showsRun() && runner.currentJob.isDone()) {
       openRecordedRun();
@@ -185,9 +185,14 @@ public final class WhatIfController {
     show(original, choicePoint);
   }
 
+  private void rememberOrigin() {
+    returnIndex = window.run().index();
+    view.drawsRing = window.showsLectureOnRing();
+  }
+
   private void openRecordedRun() {
     Timeline run = window.recorded().timeline();
-    returnIndex = window.run().index();
+    rememberOrigin();
     runner.submit("What if: replaying the run …", () -> createTree(run), this::startSession);
   }
 
@@ -296,6 +301,7 @@ public final class WhatIfController {
   private void show(WhatIfSession current, int index) {
     if (current.isManual()) {
       lastManualSession = current;
+      view.drawsRing = false;
     }
     loadIntoWindow(current, index);
     view.setRuns(window.run(), current.baseline(window.recorded().timeline()));

@@ -22,6 +22,9 @@ public interface WhatIfHost {
   /** True if a lecture stops at the current event. */
   boolean isAtLectureStop();
 
+  /** True if the screen is a lecture's slide that draws the ring. */
+  boolean showsLectureOnRing();
+
   /**
    * Makes a branch the open run, at an event index, without switching screens. {@code byHand} is
    * true for a manual run.
