@@ -3,12 +3,14 @@ package paxoslab.visualizer.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Tally;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.narration.VoteTally;
 
@@ -29,8 +31,11 @@ record CampaignMarks(Timeline run, int index, int instance, Pen pen) {
     return new CampaignMarks(run, /* index= */ -1, /* instance= */ 0, pen);
   }
 
-  Optional<Campaign.Tally> tally(int lane) {
-    return Campaigns.of(run).running(instance, lane, index).map(own -> own.tally(index, run));
+  /** The servers whose votes a proposer has; empty for any other server. */
+  Optional<Set<Integer>> voters(int lane) {
+    return Campaigns.of(run)
+        .running(instance, lane, index)
+        .map(own -> Set.copyOf(own.tally(index, run).voters()));
   }
 
   /** The colour of a request or a vote of a rival. */
@@ -46,9 +51,9 @@ record CampaignMarks(Timeline run, int index, int instance, Pen pen) {
 
   /** The colour of a server: its own while it proposes, or that of the rival it has voted for. */
   OptionalInt serverInk(int lane) {
-    Optional<Campaign.Tally> tally = tally(lane);
-    if (tally.isPresent()) {
-      return OptionalInt.of(rivalInk(lane).orElse(pen.theme.phase(tally.get().phase())));
+    Optional<Campaign> own = Campaigns.of(run).running(instance, lane, index);
+    if (own.isPresent()) {
+      return OptionalInt.of(rivalInk(lane).orElse(pen.theme.phase(own.get().phase(index, run))));
     }
     return Votes.of(run).grantsInForce(instance, lane, index).reversed().stream()
         .filter(vote -> Votes.of(run).castAt(vote) <= index)
@@ -95,16 +100,16 @@ record CampaignMarks(Timeline run, int index, int instance, Pen pen) {
 
   /** Such as {@code promises: 2 of 5, needs 3}, or {@code promises: 2 of 5, preempted by p2}. */
   private String describe(Campaign campaign) {
-    Campaign.Tally tally = campaign.tally(index, run);
+    Tally tally = campaign.tally(index, run);
     int votes = tally.voters().size();
     String count = VoteTally.describe(votes, campaign.proposer(), run);
     Campaigns.Preemption preemption = Campaigns.of(run).preemption(campaign, index).orElse(null);
-    if (preemption != null || tally.ownVoteIsUnknown()) {
+    if (preemption != null || tally.mayLackOwn()) {
       int servers = Ring.groupOf(campaign.proposer(), run).size();
       count =
-          (tally.ownVoteIsUnknown() ? votes + " from others" : votes + " of " + servers)
+          (tally.mayLackOwn() ? votes + " from others" : votes + " of " + servers)
               + (preemption == null ? "" : ", preempted by " + run.laneName(preemption.rival()));
     }
-    return (tally.phase() == Phase.PREPARE ? "promises: " : "accepts: ") + count;
+    return (campaign.phase(index, run) == Phase.PREPARE ? "promises: " : "accepts: ") + count;
   }
 }

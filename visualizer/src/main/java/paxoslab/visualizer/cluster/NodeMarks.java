@@ -160,7 +160,7 @@ record NodeMarks(
     Point centre = ring.centreOf(lane);
     double radius = ring.radius(lane);
     int colour = campaigns.serverInk(lane).orElse(new RunPalette(run, theme).termInk(node.epoch()));
-    Set<Integer> tally = campaigns.tally(lane).map(Campaign.Tally::voters).orElse(votes);
+    Set<Integer> tally = campaigns.voters(lane).orElse(votes);
     int ink = theme.text();
     if (node.down()) {
       pen.disc(centre, radius, theme.ground());
