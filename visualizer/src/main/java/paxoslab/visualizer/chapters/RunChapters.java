@@ -32,6 +32,11 @@ public final class RunChapters {
     return chapters;
   }
 
+  public ChapterText text(Chapter chapter) {
+    return run.cached(
+        List.of(ChapterText.class, chapter.number()), () -> ChapterText.of(chapter, run, faults));
+  }
+
   public boolean isEmpty() {
     return chapters.isEmpty();
   }

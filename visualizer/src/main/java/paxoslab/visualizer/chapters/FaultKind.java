@@ -1,0 +1,121 @@
+package paxoslab.visualizer.chapters;
+
+import paxoslab.util.Phrases;
+import java.util.Comparator;
+import java.util.stream.Collectors;
+import paxoslab.visualizer.playback.Cut;
+import paxoslab.topology.InjectedFault;
+import paxoslab.trace.NetworkCut;
+import paxoslab.visualizer.playback.Timeline;
+import java.util.List;
+/** The kinds of lasting faults, with the words for them. */
+enum FaultKind {
+  PARTITION("partition", "partitions"),
+  CRASH("crash", "crashes"),
+  PAUSE("pause", "pauses"),
+  DEAFNESS("spell of deafness", "spells of deafness"),
+  CLOG("clogged link", "clogged links"),
+  ONE_WAY_CUT("cut link", "cut links");
+
+  /** The moments of a fault's life that a sentence can tell. */
+  enum Stage {
+    BEGINS,
+    HOLDS,
+    ENDS
+  }
+
+  private final String noun;
+  private final String plural;
+
+  FaultKind(String noun, String plural) {
+    this.noun = noun;
+    this.plural = plural;
+  }
+
+  static FaultKind of(InjectedFault fault) {
+    return switch (fault) {
+      case InjectedFault.Crash _ -> CRASH;
+      case InjectedFault.Pause _ -> PAUSE;
+      case InjectedFault.Deafness _ -> DEAFNESS;
+      case InjectedFault.Clog _ -> CLOG;
+      case InjectedFault.CutLinks cut -> cut.isOneWay() ? ONE_WAY_CUT : PARTITION;
+    };
+  }
+
+  /** Such as {@code a crash} or {@code 3 crashes}. */
+  String count(int count) {
+    return count == 1 ? "a " + noun : count + " " + plural;
+  }
+
+  /** A clause about faults of this kind, such as {@code s0 and s1 restart}. */
+  String tell(Stage stage, List<InjectedFault> faults, Timeline run) {
+    String nodes =
+        Phrases.joinWithAnd(
+            faults.stream().map(fault -> fault.start().peer()).sorted().map(run::laneName).toList());
+    boolean isOne = faults.size() == 1;
+    String are = isOne ? " is " : " are ";
+    return switch (this) {
+      case CRASH ->
+          switch (stage) {
+            case BEGINS -> nodes + (isOne ? " crashes" : " crash");
+            case HOLDS -> nodes + are + "down";
+            case ENDS -> nodes + (isOne ? " restarts" : " restart");
+          };
+      case PAUSE -> nodes + are + (stage == Stage.ENDS ? "resumed" : "paused");
+      case DEAFNESS -> nodes + are + (stage == Stage.ENDS ? "no longer deaf" : "deaf to requests");
+      case CLOG -> links(faults, run) + are + (stage == Stage.ENDS ? "open again" : "clogged");
+      case ONE_WAY_CUT -> links(faults, run) + are + (stage == Stage.ENDS ? "open again" : "cut");
+      case PARTITION ->
+          stage == Stage.ENDS
+              ? "the partition heals"
+              : sides(Cut.of((InjectedFault.CutLinks) faults.getLast(), run), run);
+    };
+  }
+
+  private static String links(List<InjectedFault> faults, Timeline run) {
+    if (faults.size() > 1) {
+      return faults.size() + " links";
+    }
+    return switch (faults.getFirst()) {
+      case InjectedFault.Clog clog -> link(clog.from(), clog.to(), run);
+      case InjectedFault.CutLinks(_, NetworkCut.OneWay cut, _) -> link(cut.from(), cut.to(), run);
+      case InjectedFault other -> throw new IllegalArgumentException("not a link: " + other);
+    };
+  }
+
+  private static String link(int from, int to, Timeline run) {
+    return "the link from " + run.laneName(from) + " to " + run.laneName(to);
+  }
+
+  /** Names the servers of the smaller side, and the clients only if they alone are cut off. */
+  private static String sides(Cut cut, Timeline run) {
+    List<List<Integer>> serversBySide =
+        cut.allSides(run).stream()
+            .map(side -> side.stream().filter(lane -> !run.isClient(lane)).toList())
+            .filter(side -> !side.isEmpty())
+            .sorted(Comparator.comparingInt(List::size))
+            .toList();
+    if (serversBySide.size() > 2
+        || (serversBySide.size() == 2
+            && serversBySide.getFirst().size() == serversBySide.getLast().size())) {
+      return "the network is split into "
+          + serversBySide.stream()
+              .sorted(Comparator.comparing(List::getFirst))
+              .map(side -> side.stream().map(run::laneName).collect(Collectors.joining(" ")))
+              .collect(Collectors.joining(" | "));
+    }
+    List<Integer> cutOff =
+        serversBySide.size() == 2
+            ? serversBySide.getFirst()
+            : cut.allSides(run).stream()
+                .filter(side -> side.stream().allMatch(run::isClient))
+                .flatMap(List::stream)
+                .toList();
+    if (cutOff.isEmpty()) {
+      return "the network is cut";
+    }
+    return Phrases.joinWithAnd(cutOff.stream().map(run::laneName).toList())
+        + (cutOff.size() == 1 ? " is" : " are")
+        + " cut off";
+  }
+}

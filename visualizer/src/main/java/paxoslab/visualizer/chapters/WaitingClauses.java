@@ -1,0 +1,140 @@
+package paxoslab.visualizer.chapters;
+
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.util.Phrases;
+import paxoslab.visualizer.playback.state.TimelineOperation;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.Set;
+import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.topology.ActiveFaults;
+import java.util.HashSet;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.Timeline;
+import java.util.List;
+/** Words why clients or proposers wait, from the run's state. */
+final class WaitingClauses {
+  private static final int MAX_NAMES = 3;
+
+  private final Timeline run;
+  private final Chapter chapter;
+
+  WaitingClauses(Timeline run, Chapter chapter) {
+    this.run = run;
+    this.chapter = chapter;
+  }
+
+  /** A clause for the time before the chapter's first leader, if clients retry during it. */
+  Optional<String> beforeElection() {
+    int first = chapter.span().first();
+    int elected =
+        chapter.changes(StateChange.Elected.class).stream()
+            .mapToInt(StateChange::event)
+            .findFirst()
+            .orElse(first);
+    boolean isIdleBefore =
+        chapter.changes(StateChange.Completed.class).stream()
+            .allMatch(change -> change.event() > elected);
+    return isIdleBefore && leaders(first).isEmpty() && clientsRetry(new EventSpan(first, elected))
+        ? Optional.of(noLeader(first) + ", so the clients retry")
+        : Optional.empty();
+  }
+
+  /** A clause for the chapter's end, if somebody waits then. */
+  Optional<String> atEnd() {
+    int last = chapter.span().last();
+    List<Integer> waiting = run.isPaxosAlone() ? openProposers(last) : waitingClients(last);
+    if (waiting.isEmpty()) {
+      return Optional.empty();
+    }
+    String consequence =
+        run.isPaxosAlone()
+            ? names(waiting, "peer") + (waiting.size() == 1 ? " waits" : " wait") + " for a decision"
+            : names(waiting, "client") + (waiting.size() == 1 ? " waits" : " wait");
+    return Optional.of(
+        reason(last, waiting).map(reason -> reason + ", so " + consequence).orElse(consequence));
+  }
+
+  private Optional<String> reason(int event, List<Integer> waiting) {
+    ActiveFaults faults = run.faultsAfter(event);
+    if (run.trace().header().groups().size() > 1) {
+      return run.trace().header().groups().stream()
+          .filter(group -> hasNoMajority(group.nodes(), faults))
+          .findFirst()
+          .map(group -> group.name() + " has no majority");
+    }
+    boolean needsMajority = Protocol.of(run).logTerms().isPresent();
+    if (needsMajority && hasNoMajority(run.peerLanes(), faults)) {
+      return Optional.of("no majority is connected");
+    } else if (run.isPaxosAlone()) {
+      return waiting.stream().noneMatch(faults::reachesMajority)
+          ? Optional.of("no proposer reaches a majority")
+          : Optional.empty();
+    } else if (!needsMajority || Roles.of(run).epochName().isEmpty()) {
+      return Optional.empty();
+    }
+    List<Integer> leaders = leaders(event);
+    if (leaders.isEmpty()) {
+      return Optional.of(noLeader(event));
+    }
+    return leaders.stream().noneMatch(faults::reachesMajority)
+        ? Optional.of("no leader reaches a majority")
+        : Optional.empty();
+  }
+
+  private static boolean hasNoMajority(List<Integer> group, ActiveFaults faults) {
+    return group.stream().noneMatch(server -> faults.reachesMajority(server, group));
+  }
+
+  private String noLeader(int event) {
+    boolean hadLeader = Roles.of(run).leadershipStarts(run).anyMatch(start -> start <= event);
+    return hadLeader ? "there is no leader" : "there is no leader yet";
+  }
+
+  private List<Integer> leaders(int event) {
+    return run.peerLanes().stream()
+        .filter(server -> Roles.of(run).at(event, server).leads() || run.isScripted(event, server))
+        .toList();
+  }
+
+  private boolean clientsRetry(EventSpan span) {
+    Set<TimelineOperation> requested = new HashSet<>();
+    return IntStream.rangeClosed(span.first(), span.last())
+        .filter(event -> run.event(event) instanceof TraceEvent.Send && run.isClient(run.lane(event)))
+        .boxed()
+        .flatMap(event -> Operations.of(run).at(event).stream())
+        .anyMatch(operation -> !requested.add(operation));
+  }
+
+  private List<Integer> waitingClients(int event) {
+    return Operations.of(run).all().stream()
+        .filter(operation ->
+            operation.call() <= event && (operation.isPending() || operation.result() > event))
+        .map(TimelineOperation::client)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** The peers that have been asked to propose in an instance whose value they haven't learned. */
+  private List<Integer> openProposers(int event) {
+    Acceptors acceptors = Acceptors.of(run);
+    return IntStream.rangeClosed(0, event)
+        .mapToObj(run::event)
+        .filter(earlier ->
+            earlier instanceof TraceEvent.Start start
+                && !acceptors.pendingValues(event, start.seq(), start.peer()).isEmpty())
+        .map(TraceEvent::peer)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private String names(List<Integer> nodes, String noun) {
+    return nodes.size() > MAX_NAMES
+        ? Phrases.count(nodes.size(), noun)
+        : Phrases.joinWithAnd(nodes.stream().map(run::laneName).toList());
+  }
+}
