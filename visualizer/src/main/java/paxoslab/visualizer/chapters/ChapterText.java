@@ -1,12 +1,15 @@
 package paxoslab.visualizer.chapters;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import paxoslab.util.Phrases;
-import java.util.Comparator;
+import paxoslab.visualizer.chapters.ProgressClauses.Clause;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
-import java.util.ArrayList;
-import java.util.stream.IntStream;
-import java.util.List;
+
 /**
  * What a chapter's slide says.
  *
@@ -15,42 +18,53 @@ import java.util.List;
  */
 public record ChapterText(String sentence, List<String> remainder) {
   /** The sentence has a further clause only if it then still fits two lines of a slide. */
-  private static final int MAX_LENGTH = 105;
-
-  private static final int MAX_PROGRESS_CLAUSES = 2;
+  private static final int MAX_LENGTH = 95;
 
   static ChapterText of(Chapter chapter, Timeline run, List<FaultPeriod> periods) {
     FaultClauses faults = new FaultClauses(run, chapter, periods);
     WaitingClauses waiting = new WaitingClauses(run, chapter);
-    List<String> clauses = new ArrayList<>();
-    faults.opening().ifPresent(clauses::add);
-    String circumstances =
-        clauses.isEmpty() ? faults.circumstances().map(", "::concat).orElse("") : "";
-    waiting.beforeElection().ifPresent(clauses::add);
+    List<String> parts = new ArrayList<>();
+    faults.opening().ifPresent(parts::add);
+    UnaryOperator<String> withFaults = parts.isEmpty() ? faults::qualify : UnaryOperator.identity();
+    Optional<String> leaderless = parts.isEmpty() ? waiting.beforeElection() : Optional.empty();
+    leaderless.ifPresent(parts::add);
 
-    int length = String.join("; ", clauses).length() + circumstances.length();
-    List<ProgressClauses.Clause> told = new ArrayList<>();
-    List<String> remainder = new ArrayList<>();
-    for (ProgressClauses.Clause clause : new ProgressClauses(run, chapter).all()) {
-      length += clause.text().length();
-      if (told.isEmpty() || (told.size() < MAX_PROGRESS_CLAUSES && length <= MAX_LENGTH)) {
-        told.add(clause);
-      } else {
-        remainder.add(clause.text());
-      }
-    }
-    told.sort(Comparator.comparingInt(ProgressClauses.Clause::event));
-    told.forEach(clause -> clauses.add(clause.text()));
-
-    if (told.isEmpty()) {
-      waiting.atEnd().ifPresent(clauses::add);
-    }
-    if (clauses.isEmpty()) {
-      clauses.add(withoutChange(chapter, run));
+    List<Clause> remainder = new ArrayList<>(new ProgressClauses(run, chapter).all());
+    int room = MAX_LENGTH - withFaults.apply(String.join("; ", parts)).length();
+    boolean advances = remainder.stream().anyMatch(clause -> !isIncidental(clause.change()));
+    Optional<String> wait = advances ? Optional.empty() : waiting.atEnd(remainder.isEmpty());
+    if (wait.isPresent()) {
+      parts.add(wait.get());
+    } else if (!remainder.isEmpty()) {
+      parts.add((leaderless.isPresent() ? "then " : "") + takeMain(remainder, room));
+    } else if (parts.isEmpty()) {
+      parts.add(withoutChange(chapter, run));
     }
     return new ChapterText(
-        Wording.asHeadline(String.join("; ", clauses) + circumstances),
-        remainder.stream().map(Wording::asHeadline).toList());
+        Wording.asHeadline(withFaults.apply(String.join("; ", parts))),
+        remainder.stream().map(Clause::text).toList());
+  }
+
+  /** Removes the most important clause, and a second if that is news too, and joins them. */
+  private static String takeMain(List<Clause> clauses, int room) {
+    Clause main = clauses.removeFirst();
+    if (clauses.isEmpty()
+        || isIncidental(clauses.getFirst().change())
+        || clauses.getFirst().change() instanceof StateChange.Completed
+        || main.text().length() + clauses.getFirst().text().length() > room) {
+      return main.text();
+    }
+    Clause second = clauses.removeFirst();
+    return main.change().event() <= second.change().event()
+        ? main.text() + ", and " + second.text()
+        : second.text() + ", and " + main.text();
+  }
+
+  /** True for a change that brings no client or proposer nearer to its result. */
+  private static boolean isIncidental(StateChange change) {
+    return change instanceof StateChange.Preempted
+        || change instanceof StateChange.Forgotten
+        || change instanceof StateChange.Compacted;
   }
 
   private static String withoutChange(Chapter chapter, Timeline run) {
@@ -58,6 +72,8 @@ public record ChapterText(String sentence, List<String> remainder) {
         IntStream.rangeClosed(chapter.span().first(), chapter.span().last())
             .filter(event -> run.carries(event) != null)
             .count();
-    return messages == 0 ? "nothing is sent" : "the nodes send " + Phrases.count(messages, "message");
+    return messages == 0
+        ? "nothing is sent"
+        : "the nodes send " + Phrases.count(messages, "message");
   }
 }

@@ -1,14 +1,17 @@
 package paxoslab.visualizer.chapters;
 
-import paxoslab.util.Phrases;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import paxoslab.topology.ActiveFaults;
 import paxoslab.topology.InjectedFault;
-import java.util.ArrayList;
+import paxoslab.util.Phrases;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
-import java.util.List;
+
 /** Words the faults of a chapter: those that open it, or else those under which it passes. */
 final class FaultClauses {
   /** More clauses about faults would bury the chapter's progress. */
@@ -30,11 +33,10 @@ final class FaultClauses {
             .toList();
   }
 
-  /** Such as {@code s1 crashes}, if the faults change only in the chapter's first instant. */
+  /** Such as {@code s1 crashes}, if the faults change before anything else does. */
   Optional<String> opening() {
     List<StateChange.OfFault> changes = chapter.changes(StateChange.OfFault.class);
-    if (changes.isEmpty()
-        || run.time(changes.getLast().event()) > run.time(chapter.span().first())) {
+    if (changes.isEmpty() || !chapter.changes().get(changes.size() - 1).equals(changes.getLast())) {
       return Optional.empty();
     }
     List<InjectedFault> begun = new ArrayList<>();
@@ -45,15 +47,32 @@ final class FaultClauses {
         case StateChange.FaultEnded(_, InjectedFault fault) -> ended.add(fault);
       }
     }
-    ended.removeIf(fault -> isReplaced(fault, begun));
+    if (byKind(begun).getOrDefault(FaultKind.PARTITION, List.of()).size() > 1) {
+      return Optional.empty();
+    }
+    ended.removeIf(
+        fault -> isReplaced(fault, begun) || isMoot(fault, changes.getFirst().event() - 1));
+    begun.removeIf(fault -> !ended.contains(fault) && isMoot(fault, changes.getLast().event()));
 
-    // A node that crashes and restarts in one instant does so in this order.
     List<InjectedFault> brief = ended.stream().filter(begun::contains).toList();
     ended.removeAll(brief);
+    begun.removeAll(brief);
     List<String> clauses = new ArrayList<>(tell(FaultKind.Stage.ENDS, ended));
     clauses.addAll(tell(FaultKind.Stage.BEGINS, begun));
-    clauses.addAll(tell(FaultKind.Stage.ENDS, brief));
+    clauses.addAll(tell(FaultKind.Stage.BEGINS_AND_ENDS, brief));
     return join(clauses);
+  }
+
+  /** True for a partition that only cuts off servers that are down after an event. */
+  private boolean isMoot(InjectedFault fault, int event) {
+    if (!(fault instanceof InjectedFault.CutLinks links) || links.isOneWay()) {
+      return false;
+    }
+    ActiveFaults active = run.faultsAfter(event);
+    return Cut.of(links, run).allSides(run).stream()
+            .filter(side -> !side.stream().allMatch(active::isDown))
+            .count()
+        < 2;
   }
 
   /** A new partition ends the network's faults without healing it, and a crash ends a pause. */
@@ -70,16 +89,23 @@ final class FaultClauses {
             });
   }
 
-  /** Such as {@code while s1 is down} or {@code during 3 partitions}; empty without faults. */
-  Optional<String> circumstances() {
+  /**
+   * Adds the faults to a clause, as in {@code while s1 is down, …} or {@code …, during 3
+   * partitions}.
+   */
+  String qualify(String clause) {
     if (faults.isEmpty()) {
-      return Optional.empty();
+      return clause;
     }
+    List<InjectedFault> told =
+        faults.stream().filter(fault -> !isMoot(fault, chapter.span().last())).toList();
     Optional<String> steady =
         chapter.changes(StateChange.OfFault.class).isEmpty()
-            ? join(tell(FaultKind.Stage.HOLDS, faults))
+            ? join(tell(FaultKind.Stage.HOLDS, told))
             : Optional.empty();
-    return steady.map("while "::concat).or(() -> Optional.of("during " + counts()));
+    return steady
+        .map(state -> "while " + state + ", " + clause)
+        .orElseGet(() -> clause + ", during " + counts());
   }
 
   private String counts() {
@@ -87,17 +113,14 @@ final class FaultClauses {
     if (byKind.size() > MAX_CLAUSES) {
       return faults.size() + " faults";
     }
-    String counts = Phrases.joinWithAnd(countsByKind());
+    String counts =
+        Phrases.joinWithAnd(
+            byKind.entrySet().stream()
+                .map(kind -> kind.getKey().count(kind.getValue().size()))
+                .toList());
     return faults.size() == 1 && faults.getFirst() instanceof InjectedFault.OfNode fault
         ? counts + " of " + run.laneName(fault.start().peer())
         : counts;
-  }
-
-  /** Such as {@code 3 partitions} and {@code a crash}. */
-  List<String> countsByKind() {
-    return byKind(faults).entrySet().stream()
-        .map(kind -> kind.getKey().count(kind.getValue().size()))
-        .toList();
   }
 
   private List<String> tell(FaultKind.Stage stage, List<InjectedFault> some) {

@@ -1,13 +1,12 @@
 package paxoslab.visualizer.chapters;
 
-import paxoslab.util.Phrases;
 import java.util.Comparator;
-import java.util.stream.Collectors;
-import paxoslab.visualizer.playback.Cut;
+import java.util.List;
 import paxoslab.topology.InjectedFault;
 import paxoslab.trace.NetworkCut;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
-import java.util.List;
+
 /** The kinds of lasting faults, with the words for them. */
 enum FaultKind {
   PARTITION("partition", "partitions"),
@@ -21,7 +20,8 @@ enum FaultKind {
   enum Stage {
     BEGINS,
     HOLDS,
-    ENDS
+    ENDS,
+    BEGINS_AND_ENDS
   }
 
   private final String noun;
@@ -49,26 +49,31 @@ enum FaultKind {
 
   /** A clause about faults of this kind, such as {@code s0 and s1 restart}. */
   String tell(Stage stage, List<InjectedFault> faults, Timeline run) {
-    String nodes =
-        Phrases.joinWithAnd(
-            faults.stream().map(fault -> fault.start().peer()).sorted().map(run::laneName).toList());
-    boolean isOne = faults.size() == 1;
-    String are = isOne ? " is " : " are ";
+    List<Integer> lanes =
+        faults.stream().map(fault -> fault.start().peer()).distinct().sorted().toList();
+    boolean isOne = (this == CLOG || this == ONE_WAY_CUT ? faults.size() : lanes.size()) == 1;
+    String nodes = NodeNames.of(lanes, run);
+    String are = (isOne ? " is " : " are ") + (stage == Stage.BEGINS_AND_ENDS ? "briefly " : "");
     return switch (this) {
       case CRASH ->
           switch (stage) {
             case BEGINS -> nodes + (isOne ? " crashes" : " crash");
             case HOLDS -> nodes + are + "down";
             case ENDS -> nodes + (isOne ? " restarts" : " restart");
+            case BEGINS_AND_ENDS ->
+                nodes + (isOne ? " crashes and restarts" : " crash and restart");
           };
       case PAUSE -> nodes + are + (stage == Stage.ENDS ? "resumed" : "paused");
       case DEAFNESS -> nodes + are + (stage == Stage.ENDS ? "no longer deaf" : "deaf to requests");
       case CLOG -> links(faults, run) + are + (stage == Stage.ENDS ? "open again" : "clogged");
       case ONE_WAY_CUT -> links(faults, run) + are + (stage == Stage.ENDS ? "open again" : "cut");
       case PARTITION ->
-          stage == Stage.ENDS
-              ? "the partition heals"
-              : sides(Cut.of((InjectedFault.CutLinks) faults.getLast(), run), run);
+          switch (stage) {
+            case BEGINS, HOLDS ->
+                sides(Cut.of((InjectedFault.CutLinks) faults.getLast(), run), run);
+            case ENDS -> "the partition heals";
+            case BEGINS_AND_ENDS -> "the network is briefly split";
+          };
     };
   }
 
@@ -98,11 +103,9 @@ enum FaultKind {
     if (serversBySide.size() > 2
         || (serversBySide.size() == 2
             && serversBySide.getFirst().size() == serversBySide.getLast().size())) {
-      return "the network is split into "
-          + serversBySide.stream()
-              .sorted(Comparator.comparing(List::getFirst))
-              .map(side -> side.stream().map(run::laneName).collect(Collectors.joining(" ")))
-              .collect(Collectors.joining(" | "));
+      return serversBySide.size() == 2
+          ? "the network is split in half"
+          : "the network is split into " + serversBySide.size() + " parts";
     }
     List<Integer> cutOff =
         serversBySide.size() == 2
@@ -114,8 +117,6 @@ enum FaultKind {
     if (cutOff.isEmpty()) {
       return "the network is cut";
     }
-    return Phrases.joinWithAnd(cutOff.stream().map(run::laneName).toList())
-        + (cutOff.size() == 1 ? " is" : " are")
-        + " cut off";
+    return NodeNames.of(cutOff, run) + (cutOff.size() == 1 ? " is" : " are") + " cut off";
   }
 }

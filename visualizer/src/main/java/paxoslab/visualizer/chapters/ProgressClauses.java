@@ -1,32 +1,33 @@
 package paxoslab.visualizer.chapters;
 
-import paxoslab.util.Phrases;
-import paxoslab.visualizer.playback.state.TimelineOperation;
-import java.util.function.Function;
-import paxoslab.trace.Header;
-import java.util.Optional;
-import paxoslab.visualizer.playback.state.ValueLabel;
-import paxoslab.api.AcceptArgs;
-import paxoslab.visualizer.playback.Wording;
-import java.util.stream.Stream;
-import paxoslab.visualizer.playback.protocol.LogTerms;
-import paxoslab.visualizer.playback.ballots.Votes;
-import paxoslab.visualizer.playback.protocol.Protocol;
-import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.state.ShardHistory;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import paxoslab.api.AcceptArgs;
+import paxoslab.trace.Header;
+import paxoslab.util.Phrases;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.ballots.Votes;
+import paxoslab.visualizer.playback.protocol.LogTerms;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.state.TimelineOperation;
+import paxoslab.visualizer.playback.state.ValueLabel;
+
 /** Words a chapter's changes other than faults, with one clause for each kind. */
 final class ProgressClauses {
-  /** A longer list of nodes, or of ranges of positions, is only counted. */
+  /** A longer list of positions is only counted. */
   private static final int MAX_LISTED = 3;
 
   private final Timeline run;
   private final Chapter chapter;
 
-  /** A clause, and the event at which the last change that it tells happens. */
-  record Clause(String text, int event) {}
+  /** A clause, and the last change that it tells. */
+  record Clause(String text, StateChange change) {}
 
   ProgressClauses(Timeline run, Chapter chapter) {
     this.run = run;
@@ -53,7 +54,7 @@ final class ProgressClauses {
     List<T> changes = chapter.changes(kind);
     return changes.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Clause(words.apply(changes), changes.getLast().event()));
+        : Optional.of(new Clause(words.apply(changes), changes.getLast()));
   }
 
   private String moves(List<StateChange.Moved> changes) {
@@ -81,17 +82,19 @@ final class ProgressClauses {
   private String elections(List<StateChange.Elected> changes) {
     StateChange.Elected last = changes.getLast();
     Roles.Role role = last.role();
-    String clause =
-        "%s becomes %s in %s %d"
-            .formatted(run.laneName(last.server()), role.office(), role.epochName(), role.epoch());
+    // A lab's title is a noun, as in "primary of view 2", or a verb, as in "leads term 2".
+    boolean isVerb = role.predicate().equals(role.leaderTitle());
+    String title =
+        isVerb ? "leader in " + role.epochName() + " " + role.epoch() : role.leaderTitle();
+    String clause = run.laneName(last.server()) + " becomes " + title;
     return changes.size() == 1
         ? clause
-        : "after " + Phrases.count(changes.size() - 1, "other election") + ", " + clause;
+        : clause + ", as the last of " + changes.size() + " leaders";
   }
 
   private String choices(List<StateChange.Chosen> changes) {
     LogTerms terms = Protocol.of(run).logTerms().orElseThrow();
-    String verb = Protocol.of(run).hasPhases() ? "chosen" : terms.finalLabel();
+
     if (changes.size() == 1 && run.isPaxosAlone()) {
       StateChange.Chosen only = changes.getFirst();
       return ValueLabel.of(chosenValue(only), run)
@@ -100,7 +103,7 @@ final class ProgressClauses {
     }
     return positions(changes.stream().map(StateChange.Chosen::position).toList())
         + (changes.size() == 1 ? " is " : " are ")
-        + verb;
+        + terms.chosenLabel();
   }
 
   private @Nullable Object chosenValue(StateChange.Chosen change) {
@@ -113,11 +116,11 @@ final class ProgressClauses {
     LogTerms terms = Protocol.of(run).logTerms().orElseThrow();
     List<Integer> numbers =
         positions.stream().sorted().map(position -> position + terms.firstPosition()).toList();
-    boolean isEntry = !Protocol.of(run).hasPhases();
+
     if (numbers.size() == 1) {
-      return (isEntry ? "entry" : terms.positionName()) + " " + numbers.getFirst();
+      return terms.describePosition(positions.getFirst());
     }
-    String plural = isEntry ? "entries" : terms.positionName() + "s";
+    String plural = terms.pluralName();
     if (numbers.size() > 2 && numbers.getLast() - numbers.getFirst() + 1 == numbers.size()) {
       return "%s %d to %d".formatted(plural, numbers.getFirst(), numbers.getLast());
     }
@@ -141,13 +144,18 @@ final class ProgressClauses {
 
   private String preemptions(List<StateChange.Preempted> changes) {
     StateChange.Preempted first = changes.getFirst();
+    String where =
+        changes.stream().allMatch(change -> change.instance() == first.instance())
+            ? Protocol.of(run).logTerms().orElseThrow().positionSuffix(first.instance())
+            : "";
     boolean hasOneRival = changes.stream().allMatch(change -> change.rival() == first.rival());
     if (hasOneRival) {
       return run.laneName(first.rival())
           + " preempts "
-          + names(changes.stream().map(StateChange.Preempted::proposer));
+          + NodeNames.of(changes.stream().map(StateChange.Preempted::proposer).toList(), run)
+          + where;
     }
-    return "rivals preempt " + Phrases.count(changes.size(), "ballot");
+    return "rivals preempt " + Phrases.count(changes.size(), "ballot") + where;
   }
 
   private String forgetting(List<StateChange.Forgotten> changes) {
@@ -166,13 +174,6 @@ final class ProgressClauses {
 
   private String subject(Stream<Integer> servers, String singular, String plural) {
     List<Integer> distinct = servers.distinct().toList();
-    return names(distinct.stream()) + " " + (distinct.size() == 1 ? singular : plural);
-  }
-
-  private String names(Stream<Integer> servers) {
-    List<String> names = servers.distinct().sorted().map(run::laneName).toList();
-    return names.size() > MAX_LISTED
-        ? Phrases.count(names.size(), run.isPaxosAlone() ? "peer" : "server")
-        : Phrases.joinWithAnd(names);
+    return NodeNames.of(distinct, run) + " " + (distinct.size() == 1 ? singular : plural);
   }
 }

@@ -1,22 +1,21 @@
 package paxoslab.visualizer.chapters;
 
-import paxoslab.visualizer.playback.state.Operations;
-import paxoslab.util.Phrases;
-import paxoslab.visualizer.playback.state.TimelineOperation;
-import java.util.Optional;
-import java.util.stream.IntStream;
-import java.util.Set;
-import paxoslab.visualizer.playback.state.Acceptors;
-import paxoslab.topology.ActiveFaults;
 import java.util.HashSet;
-import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.Timeline;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import paxoslab.topology.ActiveFaults;
+import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.state.TimelineOperation;
+
 /** Words why clients or proposers wait, from the run's state. */
 final class WaitingClauses {
-  private static final int MAX_NAMES = 3;
 
   private final Timeline run;
   private final Chapter chapter;
@@ -42,19 +41,24 @@ final class WaitingClauses {
         : Optional.empty();
   }
 
-  /** A clause for the chapter's end, if somebody waits then. */
-  Optional<String> atEnd() {
+  /**
+   * A clause for the chapter's end, if somebody waits then.
+   *
+   * @param evenWithoutReason false if the chapter has something better to tell than a bare wait
+   */
+  Optional<String> atEnd(boolean evenWithoutReason) {
     int last = chapter.span().last();
     List<Integer> waiting = run.isPaxosAlone() ? openProposers(last) : waitingClients(last);
     if (waiting.isEmpty()) {
       return Optional.empty();
     }
     String consequence =
-        run.isPaxosAlone()
-            ? names(waiting, "peer") + (waiting.size() == 1 ? " waits" : " wait") + " for a decision"
-            : names(waiting, "client") + (waiting.size() == 1 ? " waits" : " wait");
-    return Optional.of(
-        reason(last, waiting).map(reason -> reason + ", so " + consequence).orElse(consequence));
+        NodeNames.of(waiting, run)
+            + (waiting.size() == 1 ? " waits" : " wait")
+            + (run.isPaxosAlone() ? " for a decision" : "");
+    return reason(last, waiting)
+        .map(reason -> reason + ", so " + consequence)
+        .or(() -> Optional.of(consequence).filter(_ -> evenWithoutReason));
   }
 
   private Optional<String> reason(int event, List<Integer> waiting) {
@@ -102,7 +106,8 @@ final class WaitingClauses {
   private boolean clientsRetry(EventSpan span) {
     Set<TimelineOperation> requested = new HashSet<>();
     return IntStream.rangeClosed(span.first(), span.last())
-        .filter(event -> run.event(event) instanceof TraceEvent.Send && run.isClient(run.lane(event)))
+        .filter(
+            event -> run.event(event) instanceof TraceEvent.Send && run.isClient(run.lane(event)))
         .boxed()
         .flatMap(event -> Operations.of(run).at(event).stream())
         .anyMatch(operation -> !requested.add(operation));
@@ -130,11 +135,5 @@ final class WaitingClauses {
         .distinct()
         .sorted()
         .toList();
-  }
-
-  private String names(List<Integer> nodes, String noun) {
-    return nodes.size() > MAX_NAMES
-        ? Phrases.count(nodes.size(), noun)
-        : Phrases.joinWithAnd(nodes.stream().map(run::laneName).toList());
   }
 }

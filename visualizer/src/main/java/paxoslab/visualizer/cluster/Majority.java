@@ -115,22 +115,25 @@ record Majority(
           && group.contains(reply.from())
           && isLabPhase2Message(reply.start(), run)) {
         // A leader accepts its own proposal without a message.
-        countLogAsVotes(run, reply.start(), reply.to(), counter);
-        countLogAsVotes(run, reply.start(), reply.from(), counter);
+        countSlotsAsVotes(run, reply.start(), reply.to(), counter);
+        countSlotsAsVotes(run, reply.start(), reply.from(), counter);
       }
     }
     return counter.all();
   }
 
   /**
-   * The engine's counter doesn't understand a lab's own messages, so this reports each entry of a
-   * server's log as a vote.
+   * The engine's counter doesn't understand a lab's own messages, so this reports a server's
+   * entries in the slots of a message as votes.
    */
-  private static void countLogAsVotes(
+  private static void countSlotsAsVotes(
       Timeline run, int index, int server, MajorityTracker counter) {
-    List<NodeState.Cell> log = Protocol.of(run).node(index, server).log();
-    for (int slot = 0; slot < log.size(); slot++) {
-      NodeState.Cell cell = log.get(slot);
+    for (int slot :
+        ServerTable.ofReplication(run)
+            .slotPositions(index)
+            .filter(position -> position >= 0)
+            .toArray()) {
+      NodeState.Cell cell = Protocol.of(run).logCell(index, server, slot);
       if (cell.epoch() >= 0) {
         counter.countAcceptance(index, server, slot, cell.epoch(), new Value.Text(cell.text()));
       }

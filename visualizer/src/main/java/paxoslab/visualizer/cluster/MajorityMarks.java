@@ -3,11 +3,8 @@ package paxoslab.visualizer.cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Box;
-import paxoslab.visualizer.drawing.canvas.Mark.Font;
-import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -24,15 +21,10 @@ import paxoslab.visualizer.playback.state.Acceptors;
  */
 final class MajorityMarks {
   /** The height of one line of a caption, in pixels. */
-  static final double LINE_HEIGHT = 22;
+  static final double LINE_HEIGHT = MajorityBand.LINE_HEIGHT;
 
   /** An event index that precedes every majority. */
   static final int BEFORE_FIRST_EVENT = -1;
-
-  /** A band's opacity, as the alpha byte of a colour. */
-  private static final int BAND_ALPHA = 0x38000000;
-
-  private static final Font CLAIM_FONT = new Font(20, /* bold= */ true);
 
   private final Timeline run;
 
@@ -175,57 +167,26 @@ final class MajorityMarks {
   }
 
   int tint(Majority majority, Pen pen) {
-    return BAND_ALPHA | (colour(majority, pen) & 0xffffff);
+    return MajorityBand.tint(colour(majority, pen));
+  }
+
+  private MajorityBand band(Majority majority, Pen pen) {
+    return new MajorityBand(
+        majority.members(), colour(majority, pen), claim(majority), evidence(majority));
   }
 
   void drawBands(Ring ring, Pen pen) {
-    for (Majority majority : shown) {
-      List<Point> corners = majority.members().stream().map(ring::centreOf).toList();
-      // The second is narrower, so that both show even if they have the same members.
-      double radius = ring.radius(majority.members().getFirst()) + 13 - 7 * shown.indexOf(majority);
-      if (corners.size() == 1) {
-        pen.disc(corners.getFirst(), radius, tint(majority, pen));
-      } else {
-        // Draw one path, because overlapping translucent shapes would be darker. It also runs from
-        // each server to the middle, to fill the inside.
-        List<Point> stroke = new ArrayList<>(corners);
-        Point middle = ring.middleOf(majority.members());
-        for (Point corner : corners) {
-          stroke.addAll(List.of(corner, middle));
-        }
-        pen.path(stroke, 2 * radius, tint(majority, pen));
-      }
+    for (int layer = 0; layer < shown.size(); layer++) {
+      band(shown.get(layer), pen).draw(ring, pen, layer);
     }
   }
 
   /** Says what each band means, in an area with room for two captions. */
   void drawCaptions(Box area, Pen pen) {
     double height = area.height() / 2;
-    boolean twoLines = height >= 2 * LINE_HEIGHT;
-
-    Font evidenceFont = twoLines ? Pen.TEXT : Pen.SMALL;
     double top = area.bottom() - shown.size() * height;
     for (Majority majority : shown) {
-      pen.fill(
-          new Box(area.x(), top + 3, 20, height - 6), /* cornerRadius= */ 8, tint(majority, pen));
-      Point at = new Point(area.x() + 28, top + LINE_HEIGHT / 2);
-      boolean fitsLargeFont =
-          twoLines && pen.width(claim(majority), CLAIM_FONT) <= area.right() - at.x();
-      Font claimFont = fitsLargeFont ? CLAIM_FONT : Pen.SMALL_LABEL;
-      String claim = pen.fit(claim(majority), claimFont, area.right() - at.x());
-      double width =
-          pen.text(claim, at, claimFont, pen.theme.words(colour(majority, pen)), Pen.LEFT);
-      at = twoLines ? at.plus(0, 24) : at.plus(width + 8, 0);
-      String evidence = evidence(majority);
-      if (pen.width(evidence, evidenceFont) > area.right() - at.x()) {
-        evidence = memberNames(majority);
-      }
-      pen.text(
-          pen.fit(evidence, evidenceFont, area.right() - at.x()),
-          at,
-          evidenceFont,
-          pen.theme.second(),
-          Pen.LEFT);
+      band(majority, pen).drawCaption(new Box(area.x(), top, area.width(), height), pen, run);
       top += height;
     }
   }
@@ -253,12 +214,8 @@ final class MajorityMarks {
     return choosesSecondValue(majority, shown.getFirst()) ? claim + " too" : claim;
   }
 
-  private String memberNames(Majority majority) {
-    return majority.members().stream().map(run::laneName).collect(Collectors.joining(", "));
-  }
-
   private String evidence(Majority majority) {
-    String names = memberNames(majority);
+    String names = MajorityBand.names(majority.members(), run);
     if (!majority.choosesValue()) {
       return names + (run.hasBallots() ? ": ballot " + majority.ballot() : "");
     }

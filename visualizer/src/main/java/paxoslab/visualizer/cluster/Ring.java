@@ -67,9 +67,18 @@ final class Ring {
   private final List<Box> reservedBoxes = new ArrayList<>();
 
   Ring(Timeline run, Box area) {
+    this(run, area, run.laneNames().size());
+  }
+
+  /** A ring without the clients, whose lanes follow those of the servers. */
+  static Ring ofServers(Timeline run, Box area) {
+    return new Ring(run, area, run.peerLanes().size());
+  }
+
+  private Ring(Timeline run, Box area, int nodeCount) {
     this.run = run;
     this.area = area;
-    this.centres = new Point[run.laneNames().size()];
+    this.centres = new Point[nodeCount];
     // The more servers there are, the smaller they are drawn.
     this.serverRadius = Math.clamp(60 - 3.0 * run.peerLanes().size(), 20, 45);
     List<Integer> clients =

@@ -17,7 +17,10 @@ import paxoslab.visualizer.cluster.ViolationText;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.steps.Steps;
 
 /**
  * Exports the cluster view of a run, which shows the nodes in a ring with messages moving between
@@ -82,7 +85,14 @@ public record ClusterExporter(
   private Drawing draw(PlaybackMoment moment, TextMeasure measure) {
     DrawingOptions frame =
         new DrawingOptions(options.width(), options.height(), options.theme(), 1);
-    return new ClusterDrawing(run, moment, frame, measure)
-        .draw(ClusterDrawing.Overlay.of(violation));
+    ClusterDrawing drawing = new ClusterDrawing(run, moment, frame, measure);
+    LectureStops stops = LectureStops.of(run);
+    Integer noted = stops.notes().floorKey(moment.index());
+    if (noted != null) {
+      // A lecturer's note is the caption until the next one.
+      Steps slides = Steps.of(run, stops, RunSources.NONE);
+      drawing.showStep(slides.get(slides.firstStepFrom(noted + 1) - 1));
+    }
+    return drawing.draw(ClusterDrawing.Overlay.of(violation));
   }
 }

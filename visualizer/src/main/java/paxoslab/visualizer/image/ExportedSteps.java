@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import paxoslab.visualizer.image.EventRange.Excerpt;
-import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.steps.Steps;
@@ -30,11 +29,17 @@ record ExportedSteps(Steps steps, List<Integer> numbers, Optional<String> omissi
    * Selects the steps in the options' range. If there are too many, it keeps those around the focus
    * event that {@link EventRange#excerpt} chooses.
    *
+   * @param preferred the steps to export unless the options name a range
    * @param exportName names the export in the notice, such as {@code a page}
    */
   static ExportedSteps select(
-      Timeline run, RunSources code, SnapshotOptions options, int maxSteps, String exportName) {
-    Steps steps = Steps.of(run, LectureStops.of(run), code);
+      Steps preferred,
+      Timeline run,
+      RunSources code,
+      SnapshotOptions options,
+      int maxSteps,
+      String exportName) {
+    Steps steps = preferred;
     Excerpt range = options.range().excerpt(run, run.size(), options.at());
     // The default steps may skip events, but a user who gives a range wants everything in it.
     // A lecture keeps its slides, unless the range contains none.

@@ -12,16 +12,19 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.chapters.RunChapters;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.file.SavedPage;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.steps.Steps;
 
 /**
  * Builds a self-contained HTML page that replays a run in a browser.
@@ -76,7 +79,13 @@ record HtmlExporter(
     return new HtmlExporter(
         run,
         code,
-        ExportedSteps.select(run, code, options, MAX_STEPS_OR_EVENTS, "a page"),
+        ExportedSteps.select(
+            Steps.of(run, LectureStops.of(run), code),
+            run,
+            code,
+            options,
+            MAX_STEPS_OR_EVENTS,
+            "a page"),
         options.range().excerpt(run, MAX_STEPS_OR_EVENTS, options.at()),
         options);
   }
@@ -101,15 +110,29 @@ record HtmlExporter(
             /* scale= */ 1);
     PageParts parts = new PageParts(wide, narrow);
     PageFrames frames = new PageFrames(timeline, exportedSteps.steps(), code, parts);
-    List<List<PageOverview.Sheet>> overview = PageOverview.render(timeline, exportedSteps, parts);
+    ExportedSteps wholeRun =
+        hasChapters()
+            ? ExportedSteps.select(
+                Steps.all(timeline, code), timeline, code, options, MAX_STEPS_OR_EVENTS, "a page")
+            : exportedSteps;
+    List<List<PageOverview.Sheet>> overview = PageOverview.render(timeline, wholeRun, parts);
     List<Integer> singleEvents = new ArrayList<>(events.indexes());
-    singleEvents.addAll(PageOverview.linkedEvents(overview, timeline, exportedSteps));
+    singleEvents.addAll(PageOverview.linkedEvents(overview, timeline, wholeRun));
     frames.add(exportedSteps.numbers(), singleEvents, percent);
+    int lastEventFrame = frames.all.size() - 1;
+    PageTalk talk =
+        hasChapters()
+            ? new PageTalk(timeline, code, frames, exportedSteps.steps(), wholeRun)
+            : new PageTalk(frames);
     // A what-if shows how the run would continue if one message were lost, late or duplicated.
     List<PageWhatIfs.Offer> whatIfs = lecture ? PageWhatIfs.render(timeline, parts) : List.of();
 
     Map<String, Object> data = scriptData(parts, frames, whatIfs, links);
     data.put("overview", overview);
+    data.put("lastEvent", lastEventFrame);
+    data.put("talk", talk.slides);
+    data.put("chapterSteps", talk.steps);
+    data.put("wholeRun", talk.wholeRunFrames);
     Map<String, String> texts =
         Map.ofEntries(
             Map.entry("@TITLE@", SvgPainter.escape(title())),
@@ -133,6 +156,13 @@ record HtmlExporter(
 
   private boolean isLecture() {
     return exportedSteps.steps().isLecture();
+  }
+
+  /** A user who names a range of events wants its steps. */
+  private boolean hasChapters() {
+    return !isLecture()
+        && options.range().equals(EventRange.ALL)
+        && !RunChapters.of(timeline).isEmpty();
   }
 
   private String title() {

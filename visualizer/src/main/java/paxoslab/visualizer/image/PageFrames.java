@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.cluster.ChapterSlide;
 import paxoslab.visualizer.cluster.ClickableMessage;
 import paxoslab.visualizer.cluster.RingSlide;
 import paxoslab.visualizer.drawing.Diagram;
@@ -92,13 +93,15 @@ final class PageFrames {
    */
   record Animation(int rate, List<List<List<Integer>>> frames) {}
 
-  /** Whether a frame shows a step, or a single event between two steps. */
   private enum FrameType {
     STEP,
-    SINGLE_EVENT
+    /** An event between two steps. */
+    SINGLE_EVENT,
+    /** A chapter, or a step that isn't among the page's own. */
+    APPENDED
   }
 
-  /** The frames, in the order of their events. */
+  /** The frames, in the order of their events, and then the appended ones. */
   final List<Frame> all = new ArrayList<>();
 
   /** Maps a step's number to the position of its frame in {@link #all}. */
@@ -148,6 +151,12 @@ final class PageFrames {
     }
   }
 
+  /** Adds a frame after those of the events, and returns its position. */
+  int append(Step step) {
+    addFrame(step, steps.firstStepFrom(step.index()), FrameType.APPENDED);
+    return all.size() - 1;
+  }
+
   /**
    * The content to show at an event between steps. In a lecture it uses the same kind of diagram as
    * the slides, because {@link #diagramAnimation} reuses these frames.
@@ -171,7 +180,10 @@ final class PageFrames {
     RingSlide ring = new RingSlide(timeline, notes, index, step.asks());
     boolean onRing = steps.isLecture() && notes.view(index) == Note.View.CLUSTER;
     String description =
-        type == FrameType.STEP ? text.sentence() : new Captions(timeline).at(index);
+        type == FrameType.SINGLE_EVENT ? new Captions(timeline).at(index) : text.sentence();
+    if (step.isChapter()) {
+      description += ". " + ChapterSlide.at(timeline, index).description();
+    }
     Animation animation = null;
     if (isSlide(type)) {
       description =
@@ -227,6 +239,9 @@ final class PageFrames {
    * the violation. The violated rule, the event's source line and a link follow, where they apply.
    */
   private String sidePanelHtml(Step step, FrameType type) {
+    if (step.isChapter()) {
+      return "";
+    }
     String html =
         steps.isLecture()
             ? PageText.pointsOrChoices(step.text(), timeline)
@@ -247,6 +262,8 @@ final class PageFrames {
   private List<List<Integer>> drawDiagrams(Step step, FrameType type) {
     if (step.code() != null || step.isOverview()) {
       return List.of(List.of(), List.of());
+    } else if (step.isChapter()) {
+      return parts.drawBoth(size -> ChapterSlide.at(timeline, step.index()).draw(size, measure));
     }
     // A diagram that was drawn for a note is specific to it, so the next event can't reuse it.
     boolean mayReusePrevious =

@@ -28,8 +28,11 @@ final class PageOverview {
    * @param step the number of the step that it leads to, which the page may lack; -1 if it leads to
    *     its event
    * @param event the id of its first event
+   * @param chapter true if it leads to the slide of that event's chapter, where the page has one
+   * @param instance true if the steps that follow are those of its Paxos instance
    */
-  record Link(List<Long> box, String title, int step, int event) {}
+  record Link(
+      List<Long> box, String title, int step, int event, boolean chapter, boolean instance) {}
 
   private PageOverview() {}
 
@@ -77,7 +80,12 @@ final class PageOverview {
             Stream.of(box.x(), box.y(), box.width(), box.height()).map(Math::round).toList();
         links.add(
             new Link(
-                bounds, target.description(), stepOf.apply(target).orElse(-1), target.index()));
+                bounds,
+                target.description(),
+                stepOf.apply(target).orElse(-1),
+                target.index(),
+                target.kind() == OverviewTarget.Kind.CHAPTER,
+                target.kind() == OverviewTarget.Kind.INSTANCE));
       }
       sheets.add(new Sheet(parts.draw(size, layOut.andThen(OverviewLayout::draw)), links));
       row += layout.visibleRows();

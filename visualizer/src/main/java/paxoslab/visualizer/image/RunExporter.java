@@ -12,12 +12,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntConsumer;
-import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import paxoslab.trace.ShivizLog;
 import paxoslab.trace.TraceEvent;
 import paxoslab.util.files.WholeFile;
-import paxoslab.visualizer.cluster.RingSlide;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -32,7 +30,6 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.RunSources;
-import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.Steps;
 
@@ -75,8 +72,7 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       case PNG -> WholeFile.write(file, out -> ImageIO.write(image(), "png", out));
       case SVG -> WholeFile.write(file, svg());
       case GIF -> {
-        ExportedSteps shown =
-            ExportedSteps.select(timeline, code.withoutReference(), options, MOST_FRAMES, "a GIF");
+        ExportedSteps shown = talk(code, MOST_FRAMES, "a GIF");
         WholeFile.write(file, out -> GifWriter.write(frames(shown), out, percent));
         return shown.truncationNotice();
       }
@@ -114,6 +110,13 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     return SvgPainter.paint(drawing(SvgPainter.measure()), timeline.title());
   }
 
+  /** The slides as they are presented, or else the steps in the range that the options name. */
+  private ExportedSteps talk(RunSources sources, int maxSlides, String exportName) {
+    RunSources code = sources.withoutReference();
+    Steps slides = Steps.talk(timeline, LectureStops.of(timeline), code);
+    return ExportedSteps.select(slides, timeline, code, options, maxSlides, exportName);
+  }
+
   /** One frame for each step; a violation and the last step are shown three times as long. */
   private List<GifWriter.Frame> frames(ExportedSteps shown) {
     List<Step> steps = new ArrayList<>(shown.numbers().stream().map(shown.steps()::get).toList());
@@ -128,8 +131,8 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       Slide notice = Slide.of(Wording.asHeadline(shown.omission().get()));
       steps.add(last.saying(notice, last.code()));
     }
-    Diagram diagram = new Diagram(timeline, ImagePainter.measure());
-    List<Slide> texts = shown.steps().tallestTexts();
+    SlidePainter painter =
+        new SlidePainter(timeline, shown.steps(), frame(), ImagePainter.measure());
     List<GifWriter.Frame> frames = new ArrayList<>();
     for (Step step : steps) {
       boolean lingers =
@@ -137,20 +140,9 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
               || step.code() != null
               || (!frames.isEmpty() && step.text().violation() != null);
       int millis = options.frameMillis() * (lingers ? 3 : 1);
-      frames.add(new GifWriter.Frame(() -> drawing(step, diagram, texts), millis));
+      frames.add(new GifWriter.Frame(() -> painter.draw(step), millis));
     }
     return frames;
-  }
-
-  private Drawing drawing(Step step, Diagram diagram, List<Slide> others) {
-    if (step.isOverview()) {
-      return diagram.drawOverview(frame(), step.text());
-    }
-    List<Slide> texts = Stream.concat(others.stream(), Stream.of(step.text())).toList();
-    Snippet code = step.code();
-    return code == null
-        ? diagram.draw(frame(), step.shown(), step.diagram(), step.text(), texts)
-        : diagram.drawCode(frame(), step.shown(), code, step.text());
   }
 
   /** At most so many events, and as many as Mermaid takes. */
@@ -167,11 +159,12 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     LectureStops stops = LectureStops.of(timeline);
     boolean asked = options.at() != TraceEvent.NONE;
     int stop = asked || stops.notes().isEmpty() ? options.at() : stops.notes().lastKey();
-    if (stops.notes().containsKey(stop) && !timeline.hasBallots()) {
-      // These lectures come before the space-time diagram is explained.
-      return new RingSlide(timeline, stops, stop, false).draw(size, measure);
-    } else if (stops.notes().containsKey(stop)) {
-      return diagram.drawStop(size, stops, stop, asked);
+    if (stops.notes().containsKey(stop)) {
+      Steps slides = Steps.of(timeline, stops, RunSources.NONE);
+      int number = slides.firstStepFrom(stop);
+      // An event that the user names shows its question, and the last stop its answer.
+      number += !asked && slides.get(number).asks() ? 1 : 0;
+      return new SlidePainter(timeline, slides, size, measure).draw(slides.get(number));
     } else if (!asked && timeline.trace().findings().isEmpty()) {
       return diagram.drawOverview(size, Slide.of(RunOverview.of(timeline).summary()));
     } else if (GroupLanes.areUsed(timeline)

@@ -53,6 +53,7 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
       case LEADER -> sketch.box(bar, 3, theme.words(palette.termInk(epoch)));
       case FOLLOWER -> sketch.box(bar, 3, theme.faint(palette.termInk(epoch), 0.22));
       case OPERATION, PARTITION, CLOGGED -> sketch.box(bar, 3, theme.lane());
+      case CHAPTER -> sketch.box(bar, 3, theme.text());
       case HELD -> sketch.box(bar, 3, theme.ownership());
       case UNFINISHED -> outline(bar, theme.now(), 4);
       case CRASHED -> outline(bar, theme.ground(), 0);
@@ -95,13 +96,13 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
    * Writes the longest of an item's labels that fits into a box, and returns false if none does.
    */
   boolean label(Kind kind, List<String> labels, Box box) {
-    boolean leads = kind == Kind.LEADER;
-    Mark.Font font = sketch.font(LABEL_SIZE, leads);
+    boolean isSolid = kind == Kind.LEADER || kind == Kind.CHAPTER;
+    Mark.Font font = sketch.font(LABEL_SIZE, isSolid);
     double room = box.width() - sketch.px(2 * PADDING);
     for (String label : labels) {
       if (room > 0 && sketch.width(label, font) <= room) {
         double baseline = box.y() + box.height() / 2 + 0.35 * font.size();
-        int ink = leads ? sketch.theme().ground() : sketch.theme().text();
+        int ink = isSolid ? sketch.theme().ground() : sketch.theme().text();
         sketch.words(box.x() + sketch.px(PADDING), baseline, label, font, ink);
         return true;
       }

@@ -11,7 +11,7 @@ import paxoslab.visualizer.playback.Timeline;
 /**
  * The time axis of the rows on the screen. A decision takes milliseconds and a partition a minute,
  * so the axis gives equal room to the gaps between the moments at which something begins or ends.
- * Faults and shards get more room, for their labels.
+ * Chapters, faults and shards get more room, for their labels.
  */
 final class MomentAxis {
   /** Up to this many moments, minor items have their own places. */
@@ -30,7 +30,7 @@ final class MomentAxis {
     run = overview.run;
     List<RowItem> items = new ArrayList<>();
     rows.forEach(row -> items.addAll(row.items()));
-    overview.faults.forEach(row -> items.addAll(row.items()));
+    overview.topRows().forEach(row -> items.addAll(row.items()));
     List<RowItem> major = new ArrayList<>(items);
     major.removeIf(item -> item.kind().isMinor());
     for (OverviewRow row : rows) {
@@ -45,7 +45,10 @@ final class MomentAxis {
     double[] gaps =
         gapWidths(
             items.stream()
-                .filter(item -> item.kind().isFault() || item.kind() == RowItem.Kind.HELD)
+                .filter(item ->
+                    item.kind().isFault()
+                        || item.kind() == RowItem.Kind.HELD
+                        || item.kind() == RowItem.Kind.CHAPTER)
                 .toList());
     double total = Arrays.stream(gaps).sum();
     positions = new double[times.length];

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.overview.RowItem.Kind;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
@@ -13,7 +12,6 @@ import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.TimelineOperation;
-import paxoslab.wire.Value;
 
 /**
  * Builds a row for each server with its roles, and for each client that has operations. In a
@@ -69,15 +67,13 @@ final class NodeRows {
       return RowItem.period(
           Kind.UNFINISHED, operation.call(), run.size() - 1, call, operation.verb());
     }
-    Value result = ((TraceEvent.Return) run.event(operation.result())).value();
-    String withResult = call;
-    if (result instanceof Value.Text text) {
-      withResult += " → " + Wording.quotedEnd(text.text(), Wording.LABEL_VALUE);
-    } else if (result != null) {
-      withResult += " → " + Wording.value(result, Wording.LABEL_VALUE);
-    }
     return RowItem.period(
-        Kind.OPERATION, operation.call(), operation.result(), withResult, call, operation.verb());
+        Kind.OPERATION,
+        operation.call(),
+        operation.result(),
+        operation.textWithResult(run),
+        call,
+        operation.verb());
   }
 
   private static List<RowItem> roles(Timeline run, int lane) {

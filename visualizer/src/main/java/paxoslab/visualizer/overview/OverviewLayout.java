@@ -7,6 +7,8 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import paxoslab.trace.VirtualTime;
+import paxoslab.visualizer.chapters.Chapter;
+import paxoslab.visualizer.chapters.RunChapters;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -62,7 +64,9 @@ public final class OverviewLayout {
         new Sketch(frame, measure),
         0,
         firstRow,
-        List.of("Click " + part + ", or press →"));
+        overview.chapters.isEmpty()
+            ? List.of("Click " + part + ", or press →")
+            : List.of("Press → for the chapters", "Click " + part));
   }
 
   /** Draws the first rows into an image, below the y coordinate {@code top}, and says how many. */
@@ -103,7 +107,7 @@ public final class OverviewLayout {
     if (overview.hasInstances && !isNarrow) {
       right -= sketch.px(LAST_NAMES_WIDTH);
     }
-    Stream<OverviewRow> allRows = Stream.concat(overview.faults.stream(), rows.stream());
+    Stream<OverviewRow> allRows = Stream.concat(overview.topRows().stream(), rows.stream());
     double left = margin + maxWidth(namesHeading(), allRows.map(OverviewRow::name)) + gap;
     plot = new Box(left, rowsTop, Math.max(1, right - left), count * rowHeight);
     // On an axis for thousands of instances, each would be a dot.
@@ -120,7 +124,7 @@ public final class OverviewLayout {
   }
 
   private double headHeight() {
-    return LINE_HEIGHT * (overview.faults.size() + (overview.hasInstances ? 1 : 0)) + 6;
+    return LINE_HEIGHT * (overview.topRows().size() + (overview.hasInstances ? 1 : 0)) + 6;
   }
 
   private double minRowHeight() {
@@ -148,6 +152,10 @@ public final class OverviewLayout {
   }
 
   Box faultBox(int position) {
+    return topRowBox(overview.chapters.size() + position);
+  }
+
+  Box topRowBox(int position) {
     double y = plot.y() - sketch.px(headHeight() - 4 - position * LINE_HEIGHT);
     return new Box(plot.x(), y, plot.width(), sketch.px(LINE_HEIGHT));
   }
@@ -186,9 +194,24 @@ public final class OverviewLayout {
 
   /** The parts that can be clicked. Where they overlap, the later one counts. */
   public List<OverviewTarget> targets() {
-    List<OverviewTarget> targets = overview.hasInstances ? instanceTargets() : nodeTargets();
+    List<OverviewTarget> targets = new ArrayList<>();
+    overview.chapters.forEach(row -> targets.addAll(chapterTargets(row)));
+    targets.addAll(overview.hasInstances ? instanceTargets() : nodeTargets());
     for (int i = 0; i < overview.faults.size(); i++) {
       targets.addAll(new ItemTargets(this, overview.faults.get(i), faultBox(i)).all());
+    }
+
+    return targets;
+  }
+
+  private List<OverviewTarget> chapterTargets(OverviewRow row) {
+    RunChapters chapters = RunChapters.of(overview.run);
+    List<OverviewTarget> targets = new ArrayList<>();
+    for (Chapter chapter : chapters.all()) {
+      Box bar = itemBox(row.items().get(chapter.number() - 1), topRowBox(0));
+      String text = "Chapter %d: %s".formatted(chapter.number(), chapters.text(chapter).sentence());
+      targets.add(
+          new OverviewTarget(bar, OverviewTarget.Kind.CHAPTER, -1, chapter.span().first(), text));
     }
     return targets;
   }

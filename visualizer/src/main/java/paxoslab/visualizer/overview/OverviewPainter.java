@@ -45,6 +45,7 @@ final class OverviewPainter {
     for (int i = 0; i < overview.faults.size(); i++) {
       drawFaults(overview.faults.get(i), layout.faultBox(i));
     }
+    overview.chapters.forEach(row -> drawChapters(row, layout.topRowBox(0)));
     drawRuler();
     double headingsMiddle = plot.y() - sketch.px(OverviewLayout.LINE_HEIGHT / 2);
     write(layout.margin, headingsMiddle, layout.namesHeading(), smallFont, theme.muted());
@@ -54,6 +55,11 @@ final class OverviewPainter {
     }
     layout.scrollBar().ifPresent(this::drawScrollBar);
     layout.legend.draw(symbols);
+  }
+
+  private void drawChapters(OverviewRow row, Box area) {
+    write(layout.margin, area.centre().y(), row.name(), smallFont, theme.muted());
+    drawItems(row, area);
   }
 
   private void drawFaults(OverviewRow row, Box area) {

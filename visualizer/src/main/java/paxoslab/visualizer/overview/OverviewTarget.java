@@ -12,6 +12,7 @@ import paxoslab.visualizer.drawing.canvas.Box;
 public record OverviewTarget(Box box, Kind kind, int instance, int index, String description) {
   public enum Kind {
     INSTANCE,
+    CHAPTER,
     /** A bar or a symbol, whose event must be shown. */
     ITEM,
     /** The background, which leads to the next step. */

@@ -14,6 +14,7 @@ import java.util.List;
 record RowItem(Kind kind, int start, int end, int epoch, List<String> labels) {
   /** The kinds, in the order in which they are painted. */
   enum Kind {
+    CHAPTER("chapter"),
     PARTITION("partition"),
     CLOGGED("clogged"),
     FOLLOWER("not leading"),

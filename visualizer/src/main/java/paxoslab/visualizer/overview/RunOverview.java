@@ -7,7 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import paxoslab.util.Phrases;
+import paxoslab.visualizer.chapters.Chapter;
+import paxoslab.visualizer.chapters.RunChapters;
 import paxoslab.visualizer.overview.RowItem.Kind;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
@@ -21,6 +24,9 @@ public final class RunOverview {
 
   /** The rows of faults, which stay at the top and shade the other rows. */
   final List<OverviewRow> faults;
+
+  /** The row of the chapters, which is the topmost; none for a short run. */
+  final List<OverviewRow> chapters;
 
   /** True if the rows are Paxos instances; false if they are nodes. */
   final boolean hasInstances;
@@ -50,12 +56,33 @@ public final class RunOverview {
         hasInstances || GroupLanes.areUsed(run)
             ? periods.rows(Kind.PARTITION, Kind.CLOGGED, Kind.CRASHED, Kind.PAUSED, Kind.DEAF)
             : periods.rows(Kind.PARTITION, Kind.CLOGGED);
+    chapters = chapterRows(run);
+
     for (OverviewRow row : rows) {
       for (RowItem item : row.items()) {
         counts.merge(item.kind(), 1, Integer::sum);
         epochs.computeIfAbsent(item.kind(), _ -> new TreeSet<>()).add(item.epoch());
       }
     }
+  }
+
+  private static List<OverviewRow> chapterRows(Timeline run) {
+    List<RowItem> bars = new ArrayList<>();
+    for (Chapter chapter : RunChapters.of(run).all()) {
+      // A bar reaches up to the next one, so that a fault which opens a chapter begins with it.
+      int end = Math.min(chapter.span().last() + 1, run.size() - 1);
+      bars.add(
+          RowItem.period(
+              Kind.CHAPTER, chapter.span().first(), end, String.valueOf(chapter.number())));
+    }
+    return bars.isEmpty()
+        ? List.of()
+        : List.of(new OverviewRow(Kind.CHAPTER.legend, -1, bars, List.of()));
+  }
+
+  /** The rows that stay at the top while the others scroll. */
+  List<OverviewRow> topRows() {
+    return Stream.concat(chapters.stream(), faults.stream()).toList();
   }
 
   public int rowCount() {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import paxoslab.visualizer.chapters.RunChapters;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.overview.OverviewTarget;
 import paxoslab.visualizer.overview.RunOverview;
@@ -40,6 +41,9 @@ public final class OverviewStep {
     steps.instances().forEach((number, instance) -> stepByInstance.put(instance, number));
 
     return target -> {
+      if (target.kind() == OverviewTarget.Kind.CHAPTER) {
+        return steps.firstStepOf(RunChapters.of(run).containing(target.index()).orElseThrow());
+      }
       Integer first = stepByInstance.get(target.instance());
       int next = first == null ? steps.firstStepFrom(target.index()) : first;
       int number = Math.min(Math.max(1, next), steps.size() - 1);

@@ -6,17 +6,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Layer;
-import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -67,7 +64,7 @@ final class ReplaySteps implements Steps {
   /** The number of the first group's step: 1, or 0 if there is no opening step. */
   private final int firstGroup;
 
-  private final List<Step> closingSteps = new ArrayList<>();
+  private final List<Step> closingSteps;
 
   /** Maps each step at which the replay turns to another Paxos instance to that instance. */
   private final NavigableMap<Integer, Integer> instances = new TreeMap<>();
@@ -98,25 +95,10 @@ final class ReplaySteps implements Steps {
       }
       groups.addAll(part.steps());
     }
-    if (run.size() > 0) {
-      Findings.mainViolation(run.trace()).ifPresent(violation -> addClosingSteps(violation, code));
-    }
+    closingSteps = ViolationSteps.closing(run, code);
     for (int number = 0; number < size(); number++) {
       firstStepByEvent.putIfAbsent(index(number), number);
     }
-  }
-
-  private Step violationStep(Finding violation) {
-    int index = run.eventOf(violation);
-    List<Integer> evidence = List.copyOf(Evidence.of(violation, run).steps().values());
-    Slide verdict = Slide.of(run, index, Optional.of(violation));
-    return new Step(index, index, evidence, verdict, Content.Run.PROOF);
-  }
-
-  private void addClosingSteps(Finding violation, RunSources code) {
-    Step verdict = violationStep(violation);
-    closingSteps.add(verdict);
-    closingSteps.addAll(CodeSteps.after(verdict, violation, run, code));
   }
 
   @Override
@@ -124,7 +106,8 @@ final class ReplaySteps implements Steps {
     return endOfGroups() + closingSteps.size();
   }
 
-  private int endOfGroups() {
+  /** The number of the first closing step. */
+  int endOfGroups() {
     return firstGroup + groups.size();
   }
 
@@ -212,7 +195,7 @@ final class ReplaySteps implements Steps {
   public Step atEvent(int index) {
     return Evidence.violationToShow(run, index)
         .filter(violation -> run.eventOf(violation) == index)
-        .map(this::violationStep)
+        .map(violation -> ViolationSteps.proof(violation, run))
         .orElseGet(() -> singleEventStep(index));
   }
 

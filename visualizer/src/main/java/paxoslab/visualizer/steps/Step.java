@@ -38,6 +38,11 @@ public record Step(
     return diagram.equals(Content.Run.OVERVIEW);
   }
 
+  /** True for a chapter's slide, whose event is the chapter's last. */
+  public boolean isChapter() {
+    return diagram.equals(Content.Run.CHAPTER);
+  }
+
   /** True while its question waits for an answer. */
   public boolean asks() {
     return text.kind() == Slide.Kind.QUESTION;

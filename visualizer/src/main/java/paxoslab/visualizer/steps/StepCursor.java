@@ -1,6 +1,5 @@
 package paxoslab.visualizer.steps;
 
-import java.util.NavigableMap;
 import java.util.OptionalInt;
 import paxoslab.visualizer.playback.Playhead;
 
@@ -92,12 +91,13 @@ public final class StepCursor {
     return true;
   }
 
-  /** Goes to the first step of the next or the previous instance, if there is one. */
-  public void moveByInstance(boolean forwards) {
-    NavigableMap<Integer, Integer> instanceStarts = steps.instances();
-    int currentStart = steps.startOfInstance(number());
+  /** Goes to the first step of the next or the previous section, if there is one. */
+  public void moveBySection(boolean forwards) {
+    int currentStart = steps.startOfSection(number());
     Integer target =
-        forwards ? instanceStarts.higherKey(currentStart) : instanceStarts.lowerKey(currentStart);
+        forwards
+            ? steps.sectionStarts().higher(currentStart)
+            : steps.sectionStarts().lower(currentStart);
     if (target != null) {
       goTo(target);
     }

@@ -4,9 +4,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.OptionalInt;
+import java.util.stream.IntStream;
 import paxoslab.trace.Finding;
+import paxoslab.visualizer.chapters.Chapter;
+import paxoslab.visualizer.chapters.RunChapters;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
@@ -18,7 +22,26 @@ import paxoslab.visualizer.playback.source.RunSources;
  * is built on request. A {@code number} identifies a step, and an {@code index} an event; both
  * start at 0.
  */
-public sealed interface Steps permits LectureSteps, ReplaySteps {
+public sealed interface Steps permits ChapterSteps, LectureSteps, ReplaySteps, StepsByChapter {
+  /**
+   * The slides with which a run is presented: a lecture's, or a long run's chapters. A short run
+   * has only its {@linkplain #of steps}.
+   */
+  static Steps talk(Timeline run, LectureStops stops, RunSources code) {
+    return stops.notes().isEmpty() && !RunChapters.of(run).isEmpty()
+        ? run.cached(List.of(ChapterSteps.class, code), () -> new ChapterSteps(run, code))
+        : of(run, stops, code);
+  }
+
+  /** The steps of the whole run, in the order of its chapters if it has any. */
+  static Steps byChapter(Timeline run, RunSources code) {
+    return RunChapters.of(run).isEmpty()
+        ? all(run, code)
+        : run.cached(
+            List.of(StepsByChapter.class, code),
+            () -> new StepsByChapter((ReplaySteps) all(run, code), RunChapters.of(run)));
+  }
+
   /**
    * Returns the steps of the lecture if the run has notes. Otherwise, a failing run gets the steps
    * that lead to its violation, and a passing run gets all its steps.
@@ -83,18 +106,44 @@ public sealed interface Steps permits LectureSteps, ReplaySteps {
     return this instanceof LectureSteps;
   }
 
-  /** The number of the first step of a step's Paxos instance; 0 if it follows none. */
-  default int startOfInstance(int number) {
-    return Objects.requireNonNullElse(instances().floorKey(number), 0);
+  /** The first steps of the sections in which steps are counted: chapters, or Paxos instances. */
+  default NavigableSet<Integer> sectionStarts() {
+    return instances().navigableKeySet();
   }
 
-  /** A step's place within its Paxos instance, or else the run, such as {@code step 2 of 9}. */
+  /** The number of the first step of a step's section; 0 if it is in none. */
+  default int startOfSection(int number) {
+    return Objects.requireNonNullElse(sectionStarts().floor(number), 0);
+  }
+
+  /** The step with which a chapter begins; empty if the chapter has none. */
+  default OptionalInt firstStepOf(Chapter chapter) {
+    return IntStream.range(1, size())
+        .filter(number -> chapter.span().contains(index(number)))
+        .findFirst();
+  }
+
+  /** A step's number in {@link #all}, if these steps are the same ones in any order. */
+  default int numberInWholeRun(int number) {
+    return number;
+  }
+
+  private boolean precedesSections(int number) {
+    return !sectionStarts().isEmpty() && number < sectionStarts().first();
+  }
+
+  /** A step's number within its section, for a list. The overview belongs to none, and has none. */
+  default String listLabel(int number) {
+    return precedesSections(number) ? "" : String.valueOf(number - startOfSection(number) + 1);
+  }
+
+  /** A step's place within its section, or else the run, such as {@code step 2 of 9}. */
   default String describePosition(int number) {
-    if (!instances().isEmpty() && instance(number) < 0) {
+    if (precedesSections(number)) {
       return "overview";
     }
-    int start = startOfInstance(number);
-    int end = Objects.requireNonNullElse(instances().higherKey(number), size());
+    int start = startOfSection(number);
+    int end = Objects.requireNonNullElse(sectionStarts().higher(number), size());
     return "step %d of %d".formatted(number - start + 1, end - start);
   }
 }

@@ -34,8 +34,8 @@ final class DetailControl extends HBox {
   }
 
   void update() {
-    level.setText("Detail: " + player.detail().label);
-    less.setDisable(player.adjacentDetail(BACKWARDS).isEmpty());
-    more.setDisable(player.adjacentDetail(FORWARDS).isEmpty());
+    level.setText("Detail: " + player.detailLabel());
+    less.setDisable(!player.canChangeDetail(BACKWARDS));
+    more.setDisable(!player.canChangeDetail(FORWARDS));
   }
 }

@@ -172,14 +172,7 @@ final class EventList extends BorderPane {
         steps.size(),
         row ->
             new Entry(
-                stepLabel(steps, row), () -> stepCaption(steps, row), () -> goToStep.accept(row)));
-  }
-
-  /** A step's number within its Paxos instance. The overview belongs to none, and has no number. */
-  private static String stepLabel(Steps steps, int number) {
-    boolean precedesInstances =
-        !steps.instances().isEmpty() && number < steps.instances().firstKey();
-    return precedesInstances ? "" : String.valueOf(number - steps.startOfInstance(number) + 1);
+                steps.listLabel(row), () -> stepCaption(steps, row), () -> goToStep.accept(row)));
   }
 
   /**

@@ -25,13 +25,13 @@ final class HelpPane extends StackPane {
       """
       →                 next step
       ←                 previous step
-      E, Shift+E        more, less detail
+      E, Shift+E        chapters, steps, events: more, less
       W                 what if a message were lost?
       F5                present
       ---
       Move
       Home              overview, or first step
-      ↑ ↓               previous, next instance
+      ↑ ↓               previous, next chapter or instance
       N  Shift+N        next, previous note
       [  ]              play slower, faster
       ---
@@ -47,13 +47,13 @@ final class HelpPane extends StackPane {
       """
       → or PgDn         next step
       ← or PgUp         previous step
-      E, Shift+E        more, less detail
+      E, Shift+E        chapters, steps, events: more, less
       W                 what if a message were lost?
       Esc               stop presenting
       ---
       Move
       Space             play or pause
-      ↑ ↓               previous, next instance
+      ↑ ↓               previous, next chapter or instance
       Home  End         overview or first step, last step
       1 to 9            answer a lecture's question
       G                 gallery and recent runs

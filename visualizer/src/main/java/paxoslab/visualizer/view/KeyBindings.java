@@ -108,6 +108,12 @@ final class KeyBindings {
 
       case D -> controls::toggleDebugger;
       case E -> screens.showsWhatIf() ? null : () -> player.changeDetail(direction);
+      case ENTER ->
+          key.getTarget() instanceof ButtonBase
+                  || screens.showsWhatIf()
+                  || !player.cursor().current().isChapter()
+              ? globalAction(key, window)
+              : () -> player.changeDetail(FORWARDS);
       case U -> () -> screens.ifDeskShown(DeskView::showRule);
       case K -> window.cluster.slideClusters::showCluster;
       case O -> controls::jumpToCounterpart;
@@ -125,16 +131,16 @@ final class KeyBindings {
     return key.getTarget() instanceof Control;
   }
 
-  /** Up and Down scroll a long overview, and otherwise move between Paxos instances. */
+  /** Up and Down scroll a long overview, and otherwise move between chapters or Paxos instances. */
   private static @Nullable Runnable verticalAction(KeyEvent key, LabPane window) {
     MoveDirection direction = MoveDirection.forwardsIf(key.getCode() == KeyCode.DOWN);
     OverviewControl overview = window.screens.overview();
     if (!window.screens.showsWhatIf() && overview.canScroll()) {
       return () -> overview.scrollPage(direction);
     }
-    return window.player.cursor().steps().instances().isEmpty()
+    return window.player.cursor().steps().sectionStarts().isEmpty()
         ? null
-        : () -> window.player.stepByInstance(direction);
+        : () -> window.player.stepBySection(direction);
   }
 
   /**

@@ -202,7 +202,7 @@ final class LabPane extends BorderPane implements Appearance, WhatIfHost {
 
     lecture.open(path, ids);
     if (anywhere) {
-      player.setDetail(Detail.MAIN);
+      player.showTopLevel();
     }
     // A lecture begins at its beginning, a search for a mistake where it shows.
     boolean turned = anywhere && lecture.goToInitialStep(screens.isPresentationMode());

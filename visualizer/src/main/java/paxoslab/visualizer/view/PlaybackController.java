@@ -4,17 +4,17 @@ import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import javafx.animation.Animation;
 import javafx.animation.KeyFrame;
 import javafx.animation.Timeline;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.chapters.Chapter;
+import paxoslab.visualizer.chapters.RunChapters;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.overview.OverviewTarget;
@@ -37,9 +37,8 @@ import paxoslab.visualizer.view.widgets.MoveDirection;
  *
  * <p>The position has two levels. The run's {@link Playhead} points at one event of the trace. The
  * {@link StepCursor} points at a <i>step</i>, the group of events that one key press reveals, and
- * keeps itself in sync with the playhead. By default, the steps cover only the main parts of a run:
- * a lecture's notes, the events that lead to a violation, or a passing run without its repetitions.
- * The user can ask for more {@link Detail}.
+ * keeps itself in sync with the playhead. A long run opens at its chapters, and the user can ask
+ * for more {@link Detail}.
  *
  * <p>Every move ends with a callback that redraws the window.
  */
@@ -54,13 +53,14 @@ final class PlaybackController implements Playback {
   /** The lecturer's notes that the steps are built from, if the run has any. */
   private LectureStops stops = LectureStops.NONE;
 
-  private Detail detail = Detail.MAIN;
+  /** Null while the run is at its top level, which depends on its notes. */
+  private @Nullable StepSequence opened;
 
   /** The places from which the user asked for more detail, the latest first. */
   private final Deque<Origin> origins = new ArrayDeque<>();
 
   /** A step to return to, while the user is still where more detail led: at {@code arrival}. */
-  private record Origin(Detail detail, StepCursor cursor, int step, int arrival) {}
+  private record Origin(@Nullable StepSequence opened, StepCursor cursor, int step, int arrival) {}
 
   /** The diagram with what happens between the servers; null until it is needed. */
   private @Nullable Diagram unfoldedDiagram;
@@ -107,50 +107,58 @@ final class PlaybackController implements Playback {
     return cursor().steps().isLecture();
   }
 
+  private StepSequence sequence() {
+    return opened == null ? StepSequence.topOf(run.timeline(), stops) : opened;
+  }
+
   private Steps steps() {
-    return detail == Detail.MAIN
-        ? Steps.of(run.timeline(), stops, run.quotableSources())
-        : Steps.all(
-            isUnfolded() ? run.timeline().unfolded() : run.timeline(), run.quotableSources());
+    return sequence().stepsOf(run.timeline(), stops, run.quotableSources());
   }
 
   // ---- detail ----
 
   Detail detail() {
-    return detail;
+    return sequence().detail;
   }
 
-  private boolean has(Detail level) {
-    return level.appliesTo(run.timeline(), stops);
+  /** The name of the current level. */
+  String detailLabel() {
+    return switch (detail()) {
+      case CHAPTERS -> isLecture() ? "slides" : "chapters";
+      case STEPS -> "steps";
+      case EVENTS -> "events";
+    };
   }
 
-  private boolean isUnfolded() {
-    return detail == Detail.BALLOTS
-        || (detail.compareTo(Detail.SERVERS) >= 0 && has(Detail.SERVERS));
-  }
-
-  /** The run's next level with more detail, or backwards with less. */
-  Optional<Detail> adjacentDetail(MoveDirection direction) {
-    Detail[] levels = Detail.values();
-    return IntStream.iterate(
-            detail.ordinal(), i -> i >= 0 && i < levels.length, i -> i + direction.sign())
-        .skip(1)
-        .mapToObj(i -> levels[i])
-        .filter(this::has)
-        .findFirst();
+  /** True if there is more detail to show, or backwards less. */
+  boolean canChangeDetail(MoveDirection direction) {
+    return direction.isForwards() ? detail() != Detail.EVENTS : opened != null;
   }
 
   /** Shows more detail, or backwards less. */
   void changeDetail(MoveDirection direction) {
-    adjacentDetail(direction).ifPresent(direction.isForwards() ? this::showMore : this::showLess);
+    if (!canChangeDetail(direction)) {
+      return;
+    } else if (!direction.isForwards()) {
+      showLess();
+    } else if (detail() == Detail.STEPS) {
+      descendTo(StepSequence.EVENTS, this::leaveOverview);
+    } else if (isAtViolationStep()) {
+      descendTo(StepSequence.TO_VIOLATION, () -> cursor().goTo(0));
+    } else if (cursor().current().isChapter()) {
+      Chapter chapter = RunChapters.of(run.timeline()).containing(index()).orElseThrow();
+      descendTo(StepSequence.BY_CHAPTER, () -> goToStartOf(chapter));
+    } else {
+      descendTo(StepSequence.BY_CHAPTER, this::leaveOverview);
+    }
   }
 
-  private void showMore(Detail level) {
-    if (level == Detail.BALLOTS) {
-      openInstance(currentInstance());
-    } else {
-      descendTo(level, this::leaveOverview);
-    }
+  /** A chapter of mere heartbeats has no step, but its events can be shown. */
+  private void goToStartOf(Chapter chapter) {
+    cursor()
+        .steps()
+        .firstStepOf(chapter)
+        .ifPresentOrElse(cursor()::goTo, () -> cursor().goToEvent(chapter.span().first()));
   }
 
   /** The overview is the same at every level. */
@@ -160,60 +168,66 @@ final class PlaybackController implements Playback {
     }
   }
 
-  /** Changes to a level with more detail, and remembers the step to return to. */
-  private void descendTo(Detail level, Runnable goToDetails) {
-    Detail previous = detail;
+  /** Changes to a sequence with more detail, and remembers the step to return to. */
+  private void descendTo(StepSequence deeper, Runnable goToDetails) {
+    StepSequence previous = opened;
     StepCursor left = cursor();
     int step = left.number();
-    setDetail(level);
-    move(_ -> goToDetails.run());
+    switchTo(deeper);
+    goToDetails.run();
     origins.push(new Origin(previous, left, step, place()));
+    move(_ -> {});
   }
 
-  private void showLess(Detail level) {
+  private void showLess() {
     Origin origin = origins.poll();
     if (origin != null && origin.arrival == place()) {
-      detail = origin.detail;
+      opened = origin.opened;
       cursor = origin.cursor;
       goToStep(origin.step);
     } else {
-      origins.clear();
-      move(_ -> setDetail(level));
+      move(_ -> switchTo(origin == null ? null : origin.opened));
     }
   }
 
-  /** The pages of ballots have no lanes for the clients, and show only events of an instance. */
+  /** The pages of a store's ballots have no lanes for the clients, and show only instances. */
+  private boolean showsBallotsOfStore() {
+    return opened == StepSequence.BY_INSTANCE && opened.unfolds(run.timeline());
+  }
+
   private void leaveBallots() {
-    if (detail == Detail.BALLOTS) {
-      detail = adjacentDetail(MoveDirection.BACKWARDS).orElseThrow();
-      origins.clear();
+    if (showsBallotsOfStore()) {
+      Origin origin = origins.poll();
+      opened = origin == null ? null : origin.opened;
       cursor = null;
     }
   }
 
-  /** Identifies where the user is. All ballots of an instance count as one place. */
+  /**
+   * Identifies where the user is. An instance's ballots, or the way to a violation, are one place.
+   */
   private int place() {
-    return detail == Detail.BALLOTS ? cursor().steps().instance(cursor().number()) : index();
+    return switch (sequence()) {
+      case BY_INSTANCE -> cursor().steps().instance(cursor().number());
+      case TO_VIOLATION -> 0;
+      case TALK, BY_CHAPTER, EVENTS -> index();
+    };
   }
 
-  /** The instance that the step is about, or else the newest one. */
-  private int currentInstance() {
-    if (cursor().current().diagram() instanceof Content.Stepwise page && page.instance() >= 0) {
-      return page.instance();
-    }
-    return IntStream.rangeClosed(0, index())
-        .map(Acceptors.of(run.timeline())::instance)
-        .reduce(0, Math::max);
+  /** Returns to the level at which the run opens. The caller redraws. */
+  void showTopLevel() {
+    origins.clear();
+    switchTo(null);
   }
 
-  /** Changes the level, and stays at the nearest step. The caller redraws. */
-  void setDetail(Detail level) {
-    if (level != detail) {
-      detail = level;
+  /** Changes the sequence, and stays at the nearest step. */
+  private void switchTo(@Nullable StepSequence next) {
+    if (next != opened) {
+      opened = next;
       if (steps() != cursor().steps()) {
         cursor = null;
       }
-      if (level != Detail.EVENTS && !cursor().isOnStep()) {
+      if (detail() != Detail.EVENTS && !cursor().isOnStep()) {
         cursor().move(/* forwards= */ !cursor().isAtEnd());
       }
     }
@@ -222,7 +236,7 @@ final class PlaybackController implements Playback {
   /** Goes to the ballots of an instance of a store's log. */
   void openInstance(int instance) {
     descendTo(
-        Detail.BALLOTS,
+        StepSequence.BY_INSTANCE,
         () ->
             cursor().steps().instances().entrySet().stream()
                 .filter(start -> start.getValue() == instance)
@@ -233,15 +247,16 @@ final class PlaybackController implements Playback {
   Content content() {
     Step step = cursor().current();
     // Concurrent instances would hide each other, so their events stay on the pages of the steps.
-    boolean isLegible = !has(Detail.BALLOTS) && cursor().steps().instances().size() < 2;
-    return detail == Detail.EVENTS && isLegible && !step.isOverview()
+    boolean isStore = run.timeline().isPaxos() && !run.timeline().isPaxosAlone();
+    boolean isLegible = !isStore && cursor().steps().instances().size() < 2;
+    return detail() == Detail.EVENTS && isLegible && !step.isOverview()
         ? Content.Run.WHOLE
         : step.diagram();
   }
 
   /** The diagram that draws {@link #content}. A violation's proof needs the clients. */
   Diagram diagram() {
-    if (!isUnfolded() || content().equals(Content.Run.PROOF)) {
+    if (!sequence().unfolds(run.timeline()) || content().equals(Content.Run.PROOF)) {
       return run.diagram();
     } else if (unfoldedDiagram == null) {
       unfoldedDiagram = new Diagram(run.timeline().unfolded(), CanvasPainter.measure());
@@ -256,7 +271,7 @@ final class PlaybackController implements Playback {
     pause();
     // The detail outlasts a reload of the same run, and a what-if.
     if (!run.timeline().trace().header().hasSameOrigin(newRun.timeline().trace().header())) {
-      detail = Detail.MAIN;
+      opened = null;
     }
     run = newRun;
     stops = LectureStops.of(run.timeline());
@@ -288,7 +303,7 @@ final class PlaybackController implements Playback {
   }
 
   private boolean advancesByEvents() {
-    return inWhatIf.getAsBoolean() || detail == Detail.EVENTS;
+    return inWhatIf.getAsBoolean() || detail() == Detail.EVENTS;
   }
 
   /**
@@ -359,6 +374,13 @@ final class PlaybackController implements Playback {
     if (inWhatIf.getAsBoolean()) {
       goTo(0);
     } else {
+      boolean leadsToChapters =
+          stops.notes().isEmpty()
+              && detail() == Detail.STEPS
+              && !RunChapters.of(run.timeline()).isEmpty();
+      if (leadsToChapters && cursor().steps().get(0).isOverview()) {
+        showTopLevel();
+      }
       goToStep(0);
     }
   }
@@ -378,7 +400,20 @@ final class PlaybackController implements Playback {
   /** Replays the part of the run that the user has chosen in the overview. */
   void goToPart(OverviewTarget part) {
     leaveBallots();
-    move(_ -> OverviewStep.open(part, cursor(), run.timeline()));
+    Runnable open = () -> OverviewStep.open(part, cursor(), run.timeline());
+    StepSequence wanted =
+        switch (part.kind()) {
+          case CHAPTER -> sequence();
+          case INSTANCE -> StepSequence.BY_INSTANCE;
+          case ITEM, MOMENT -> StepSequence.BY_CHAPTER;
+        };
+    if (wanted == sequence()
+        || detail() == Detail.EVENTS
+        || RunChapters.of(run.timeline()).isEmpty()) {
+      move(_ -> open.run());
+    } else {
+      descendTo(wanted, open);
+    }
   }
 
   /** True if the first step is an overview, and another step is shown. */
@@ -386,9 +421,9 @@ final class PlaybackController implements Playback {
     return !cursor().current().isOverview() && cursor().steps().get(0).isOverview();
   }
 
-  /** Goes to the first step of the next or previous Paxos instance. */
-  void stepByInstance(MoveDirection direction) {
-    move(_ -> cursor().moveByInstance(direction.isForwards()));
+  /** Goes to the first step of the next or previous chapter or Paxos instance. */
+  void stepBySection(MoveDirection direction) {
+    move(_ -> cursor().moveBySection(direction.isForwards()));
   }
 
   /** Pauses at an event index, clamped to the run. */
@@ -408,7 +443,7 @@ final class PlaybackController implements Playback {
 
   /** True if ballots are shown, but the playhead is at a single event that has no instance. */
   private boolean hasMovedOffBallots() {
-    return detail == Detail.BALLOTS
+    return showsBallotsOfStore()
         && !inWhatIf.getAsBoolean()
         && !cursor().isOnStep()
         && Acceptors.of(run.timeline()).instance(index()) < 0;

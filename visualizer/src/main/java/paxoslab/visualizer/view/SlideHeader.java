@@ -40,6 +40,7 @@ final class SlideHeader extends HBox {
   private final Hyperlink nextLectureLink = new Hyperlink();
   private final Label keysHint = Styles.label("?: keys", "quiet");
   private final Label overviewHint = Styles.label("Home: overview", "quiet", "clickable");
+  private final Label stepsHint = Styles.label("E: its steps", "quiet", "clickable");
   private final Label detailHint = Styles.label("Shift+E: less detail", "quiet", "clickable");
 
   /** A click on this hint starts a what-if, in which the user changes what happens to a message. */
@@ -62,8 +63,10 @@ final class SlideHeader extends HBox {
     nextLectureLink.setFocusTraversable(false);
     HBox hints =
         Styles.growing(
-            Styles.styled(new HBox(keysHint, detailHint, overviewHint, whatIfHint), "hints"));
+            Styles.styled(
+                new HBox(keysHint, stepsHint, detailHint, overviewHint, whatIfHint), "hints"));
     overviewHint.setOnMouseClicked(_ -> player.goToStart());
+    stepsHint.setOnMouseClicked(_ -> player.changeDetail(FORWARDS));
     detailHint.setOnMouseClicked(_ -> player.changeDetail(BACKWARDS));
     positionLabel.setMinWidth(USE_PREF_SIZE);
     getChildren().addAll(title, phaseLegend, hints, nextLectureLink, positionLabel, stopDots);
@@ -104,7 +107,10 @@ final class SlideHeader extends HBox {
     Note note = lecture.currentNote();
     Styles.setShown(
         whatIfHint, offersWhatIf && note != null && note.whatIf() != null && !step.asks());
-    Styles.setShown(detailHint, player.detail() != Detail.MAIN);
+    Styles.setShown(detailHint, player.canChangeDetail(BACKWARDS));
+    Styles.setShown(
+        stepsHint,
+        player.detail() == Detail.CHAPTERS && (step.isChapter() || player.isAtViolationStep()));
     Styles.setShown(overviewHint, player.canReturnToOverview());
     Styles.setShown(keysHint, player.cursor().number() == 0);
   }

@@ -93,7 +93,7 @@ final class TraceOpener {
       RunSources code = RunSources.find(file.trace().header(), window.cluster.solutionName);
       OpenRun screen = OpenRun.of(new Timeline(file.trace(), readNotes(path, file)), code);
       // Fill the cache of steps here, because for a long run that is too slow for the UI thread.
-      Steps.of(screen.timeline(), LectureStops.of(screen.timeline()), screen.quotableSources())
+      Steps.talk(screen.timeline(), LectureStops.of(screen.timeline()), screen.quotableSources())
           .get(0);
       onUiThreadUnlessCancelled(request, () -> showRun(request, file, screen));
     } catch (CancellationException _) {

@@ -93,14 +93,16 @@ record WindowCommands(LabPane window, RunFiles files) {
 
   /**
    * Goes to the event at a point and highlights its causes, or opens the Paxos instance of a cell
-   * in a store's log. A click elsewhere clears the highlight.
+   * in a store's log, or the chapter that is shown. A click elsewhere clears the highlight.
    */
   void clickDiagram(double x, double y) {
     LanesView lanes = window.screens.desk.diagram;
     OptionalInt event = lanes.eventAt(x, y);
     OptionalInt instance = lanes.instanceAt(x, y);
     window.screens.spotlight.clear();
-    if (instance.isPresent()) {
+    if (window.player.cursor().current().isChapter() && !lanes.showsLanes()) {
+      window.player.changeDetail(MoveDirection.FORWARDS);
+    } else if (instance.isPresent()) {
       window.player.openInstance(instance.getAsInt());
     } else if (event.isPresent()) {
       lanes.goToKeepingPosition(event.getAsInt(), window.player::goTo);

@@ -2,33 +2,52 @@
 // Shows the frames that HtmlExporter has drawn. The keys and Play follow the stops, and Shift the events.
 const element = id => document.getElementById(id);
 const page = JSON.parse(element("page").textContent);
-const steps = page.steps, last = steps.length - 1;
-const stops = page.stops;
+const steps = page.steps, last = page.lastEvent;
+// The keys follow one of three lists of frames: the chapters, their steps, or the page's own steps.
+const ownStops = page.stops, talkStops = page.talk.map(({frame}) => frame), chapterStops = page.chapterSteps.map(({frame}) => frame);
+let stops = ownStops;
 const isLecture = page.slides.length > 0;
-const instances = stops.filter((stop, i) => steps[stop].instance >= 0 && steps[stop].instance !== steps[stops[i - 1]]?.instance);
 const pictures = [element("diagram"), element("columns")];
 const side = element("side"), fates = element("fates"), slider = element("slider"), scroller = element("sheets");
 const narrowBox = pictures[1].viewBox.baseVal, usualHeight = narrowBox.height;
 const USUAL_PAUSE = 900, MAX_TICKS = 60, MEASURED_STEPS = 60, SCROLL_PER_SHEET = 100;
 // The reader's choice on each slide. The browser's history keeps it through a reload, with the slide under a what-if.
 const chosen = history.state?.chosen ?? {};
-let step = page.first, timer = 0, animation = 0, pause = USUAL_PAUSE, overviewScroll = 0;
+let step = page.first, timer = 0, animation = 0, pause = USUAL_PAUSE, overviewScroll = 0, cursor;
 
 // The message whose what-if covers the slide, if one does.
 let offer;
 
-const nextStop = () => stops.find(stop => steps[stop].number >= steps[step].number && stop !== step);
-const previousStop = () => stops.findLast(stop => steps[stop].number < steps[step].number);
-const hasOverview = page.overview.length > 0, onOverview = () => hasOverview && step === stops[0];
+const nextStop = () => stops.includes(step) ? stops[stops.indexOf(step) + 1] : stops.find(stop => steps[stop].number >= steps[step].number);
+const previousStop = () => stops.includes(step) ? stops[stops.indexOf(step) - 1] : stops.findLast(stop => steps[stop].number < steps[step].number);
+const hasOverview = page.overview.length > 0, onOverview = () => hasOverview && step === page.wholeRun[0];
+const slideOfTalk = () => stops === talkStops ? page.talk[stops.indexOf(step)] : undefined;
+const stepOfChapter = () => stops === chapterStops ? page.chapterSteps[stops.indexOf(step)] : undefined;
+const chapterAt = event => page.talk.findLast(({chapter, first}) => chapter > 0 && first <= event);
 const position = stop => `${100 * stop / Math.max(1, stops.length - 1)}%`;
 
 function address(i) {
   const {slide, kind, id} = steps[i];
-  if (!slide) return stops.includes(i) ? `#step-${steps[i].number + 1}` : `#${id}`;
+  if (!slide) return ownStops.includes(i) ? `#step-${steps[i].number + 1}` : `#${id}`;
   return kind === "ANSWER" ? `#slide-${slide}-answer` : `#slide-${slide}`;
 }
 
+function currentAddress() {
+  const chapter = (slideOfTalk() ?? stepOfChapter())?.chapter;
+  if (!chapter) return onOverview() && step > last ? "#overview" : address(step);
+  if (slideOfTalk()) return `#chapter-${chapter}`;
+  return `#chapter-${chapter}-step-${stepsOfChapter(chapter).indexOf(step) + 1}`;
+}
+
+function stepsOfChapter(number) {
+  return page.chapterSteps.filter(({chapter}) => chapter === number).map(({frame}) => frame);
+}
+
 function showAddress() {
+  const [, chapter, ofChapter] = location.hash.match(/^#chapter-(\d+)(?:-step-(\d+))?$/) ?? [];
+  const inChapter = ofChapter ? stepsOfChapter(Number(chapter))[ofChapter - 1] : talkStops[chapter];
+  if (inChapter !== undefined) return show(inChapter, ofChapter ? chapterStops : talkStops);
+  if (location.hash === "#overview" && hasOverview) return showOverview();
   const [, number, key] = location.hash.match(/^#what-if-(\d+)(?:-(\d))?$/) ?? [];
   const wanted = page.whatIfs[number - 1];
   if (wanted) {
@@ -36,9 +55,34 @@ function showAddress() {
     return showWhatIf(wanted, key);
   }
   const named = steps.findIndex(({id}, i) => [address(i), `#${id}`].includes(location.hash));
-  if (named >= 0) show(named);
+  if (named >= 0) show(named, talkStops);
   else if (location.hash === "#end") keys.End();
-  else show(page.first);
+  else show(page.first, talkStops);
+}
+
+function showOverview() {
+  show(page.wholeRun[0], talkStops);
+}
+
+function sayLeftOut(event) {
+  element("fields").textContent = `This page leaves that part out. To see it, export the run with --at ${event}.`;
+  element("message").showModal();
+}
+
+// Opens a chapter, or the steps that lead to a violation.
+function showMore() {
+  const slide = slideOfTalk();
+  if (!slide) return;
+  if (!slide.chapter && !onOverview()) return show(ownStops[0], ownStops);
+  const first = slide.chapter ? stepsOfChapter(slide.chapter)[0] : chapterStops[0];
+  if (first === undefined) sayLeftOut(slide.first);
+  else show(first, chapterStops);
+}
+
+function showLess() {
+  if (talkStops.length === 0 || stops === talkStops) return;
+  const leadsToProof = stops === ownStops && page.findings.some(frame => talkStops.includes(frame));
+  show(leadsToProof ? page.findings.find(frame => talkStops.includes(frame)) : chapterAt(steps[step].id).frame, talkStops);
 }
 
 function draw(drawings, messages) {
@@ -66,19 +110,19 @@ function drawOverview() {
   picture.lastChild.replaceChildren(...links.map(overviewLink));
 }
 
-function overviewLink({box: [x, y, width, height], title, step: number, event}) {
+function overviewLink({box: [x, y, width, height], title, step: number, event, chapter, instance}) {
   const create = name => document.createElementNS(pictures[0].namespaceURI, name);
   const link = create("rect");
-  const stop = number < 0 ? [...steps.keys()].find(frame => steps[frame].id === event)
-    : stops.find(frame => steps[frame].number === number);
+  const slide = chapter ? chapterAt(event)?.frame : undefined;
+  const stop = slide ?? (number < 0 ? [...steps.keys()].find(frame => steps[frame].id === event) : page.wholeRun[number]);
+  const list = instance && ownStops.includes(stop) ? ownStops : slide === undefined ? chapterStops : talkStops;
   Object.entries({x, y, width, height, role: "button", tabindex: 0}).forEach(pair => link.setAttribute(...pair));
   link.appendChild(create("title")).textContent = title;
   link.classList.toggle("omitted", stop === undefined);
   link.onclick = click => {
     click?.stopPropagation();
-    if (stop !== undefined) return show(stop);
-    element("fields").textContent = `This page leaves that part out. To see it, export the run with --at ${event}.`;
-    element("message").showModal();
+    if (stop === undefined) sayLeftOut(event);
+    else show(stop, list);
   };
   return link;
 }
@@ -138,9 +182,11 @@ function nextWhatIf() {
   if (all.length > 0) showWhatIf(next ?? all[0]);
 }
 
-function show(wanted) {
+// Shows a frame. The keys then follow the given list if it has that frame, and otherwise the page's own steps.
+function show(wanted, list = stops) {
   const losesFocus = document.activeElement.closest("main");
-  step = Math.max(0, Math.min(last, wanted));
+  step = wanted;
+  follow(list.includes(step) ? list : ownStops);
   const now = steps[step];
   offer = undefined;
   fates.replaceChildren();
@@ -153,7 +199,7 @@ function show(wanted) {
   announce();
   if (losesFocus) element(isLecture ? "forward" : "next").focus({preventScroll: true});
   if (nextStop() === undefined || now.kind === "QUESTION") stopPlaying();
-  history.replaceState({chosen}, "", address(step));
+  history.replaceState({chosen}, "", currentAddress());
 }
 
 function showControls() {
@@ -164,11 +210,13 @@ function showControls() {
   whatIf.textContent = offer ? "Another message" : "What if?";
   whatIf.classList.toggle("named", !offer && kind !== "QUESTION" && page.whatIfs.some(({note}) => note === id));
   element("to-overview").hidden = !hasOverview || onOverview();
+  element("more").hidden = !slideOfTalk() || onOverview();
+  element("less").hidden = talkStops.length === 0 || stops === talkStops;
   element("new-run").hidden = slide !== 1 || !page.previous || offer !== undefined;
   slider.value = Math.max(0, stops.indexOf(stops.includes(step) ? step : previousStop()));
   cursor.style.left = position(slider.value);
   element("place").textContent = !isLecture && stops.includes(step)
-    ? `${page.words[steps[step].place]} · event ${id}`
+    ? `${(slideOfTalk() ?? stepOfChapter())?.place ?? page.words[steps[step].place]} · event ${id}`
     : `event ${id} of ${steps[last].id}`;
   slider.setAttribute("aria-valuetext", element("place").textContent);
   element("number").textContent = slide ? `${slide}/${page.slides.length}` : "";
@@ -283,28 +331,52 @@ function addTick(kind, at, text) {
   return tick;
 }
 
-const nextEvent = () => show(step + 1), previousEvent = () => show(step - 1);
+// The track shows the stops, the current one, and the proof of the violation.
+function follow(list) {
+  if (list === stops && cursor) return;
+  stops = list;
+  element("track").querySelectorAll("i").forEach(tick => tick.remove());
+  if (stops.length <= MAX_TICKS) stops.forEach((_, stop) => addTick("tick", stop, ""));
+  cursor = addTick("now", 0, "");
+  if (stops === ownStops) Object.entries(page.proof).forEach(([number, at]) => addTick("disc", stops.indexOf(at), number));
+  slider.max = Math.max(0, stops.length - 1);
+  if (!isLecture) reserveRoom();
+}
+
+// The frames of the events come first, in their order.
+function showEvent(direction) {
+  const from = step <= last ? step : steps.findLastIndex(({id}, frame) => frame <= last && id <= steps[step].id);
+  show(Math.max(0, Math.min(last, from + direction)), ownStops);
+}
+
+const nextEvent = () => showEvent(1), previousEvent = () => showEvent(-1);
 const eventKeys = {
   ArrowRight: nextEvent, PageDown: nextEvent, ArrowLeft: previousEvent, PageUp: previousEvent, " ": togglePlaying,
-  Home: () => show(0), End: () => show(last)
+  Home: () => show(0, ownStops), End: () => show(last, ownStops)
 };
 const slideKeys = {
   ArrowRight: forward, PageDown: forward, ArrowLeft: backward, PageUp: backward, " ": forward, Enter: forward,
-  Home: () => show(stops[0] ?? 0), End: () => show(stops.at(-1) ?? last)
+  Home: () => hasOverview && (stops === chapterStops || stops[0] === page.wholeRun[0]) ? showOverview() : show(stops[0] ?? 0),
+  End: () => show(stops.at(-1) ?? last)
 };
 const keys = isLecture ? slideKeys : {...slideKeys, " ": togglePlaying};
 const shortcuts = {
-  v: () => show(page.findings.find(at => at > step) ?? page.findings[0] ?? step),
+  v: () => show(page.findings.find(at => at > step) ?? page.findings[0] ?? step, talkStops),
+  e: showMore,
+  E: showLess,
   t: changeTheme,
   w: nextWhatIf,
   "[": () => pause = Math.min(5000, pause * 1.5),
   "]": () => pause = Math.max(100, pause / 1.5)
 };
 
-// Up and Down scroll a long overview, and otherwise move between Paxos instances.
+// Up and Down scroll a long overview, and otherwise move between chapters or Paxos instances.
 function verticalAction(direction) {
   if (onOverview() && scroller.scrollHeight > scroller.clientHeight) return () => scroller.scrollBy(0, direction * SCROLL_PER_SHEET);
-  const adjacent = instances[instances.findIndex(first => steps[first].instance === steps[step].instance) + direction];
+  const section = (stop, i) => stops === chapterStops ? page.chapterSteps[i]?.chapter : stops === ownStops ? steps[stop]?.instance : -1;
+  const starts = stops.filter((stop, i) => section(stop, i) >= 0 && section(stop, i) !== section(stops[i - 1], i - 1));
+  const current = section(step, stops.indexOf(step));
+  const adjacent = starts[starts.findIndex(first => section(first, stops.indexOf(first)) === current) + direction];
   return adjacent === undefined ? null : () => show(adjacent);
 }
 
@@ -314,13 +386,14 @@ function actionOf({key, shiftKey}) {
     if (focused.dataset.fields) return () => showFields(focused);
     if (focused.matches(".overview rect")) return focused.onclick;
     if (focused.matches("button, a")) return null;
+    if (key === "Enter" && slideOfTalk()?.chapter) return showMore;
   } else if (key === "Escape") {
     return offer ? backward : null;
   } else if (key.length === 1) {
     if (!element("shortcuts").checked) return null;
     if (offer?.fates.some(fate => fate.key === key)) return () => showWhatIf(offer, key);
     const choice = side.querySelectorAll("button")[key - 1];
-    return choice ? () => choose(choice) : shortcuts[key.toLowerCase()];
+    return choice ? () => choose(choice) : shortcuts[shiftKey ? key.toUpperCase() : key.toLowerCase()] ?? shortcuts[key.toLowerCase()];
   } else if (focused.matches(".code")) {
     return null;
   } else if (key === "ArrowDown" || key === "ArrowUp") {
@@ -352,7 +425,9 @@ element("outline").onclick = () => element("menu").close();
 element("message").addEventListener("click", ({target}) => target === element("message") && target.close());
 element("show-events").onclick = ({target}) => target.setAttribute("aria-expanded", !element("events").toggleAttribute("hidden"));
 element("picture").onclick = ({target}) => target.dataset.fields ? showFields(target) : offer || onOverview() || forward();
-element("to-overview").onclick = keys.Home;
+element("to-overview").onclick = showOverview;
+element("more").onclick = showMore;
+element("less").onclick = showLess;
 scroller.onscroll = () => {
   if (!onOverview()) return;
   overviewScroll = scroller.scrollTop;
@@ -362,21 +437,15 @@ side.addEventListener("click", ({target}) => target.tagName === "BUTTON" && choo
 slider.oninput = () => show(stops[slider.value] ?? step);
 window.onhashchange = showAddress;
 
-// The track shows the steps, the current one, and the proof of the violation.
-if (stops.length <= MAX_TICKS) stops.forEach((_, stop) => addTick("tick", stop, ""));
-const cursor = addTick("now", 0, "");
-Object.entries(page.proof).forEach(([number, at]) => addTick("disc", stops.indexOf(at), number));
 page.slides.forEach((sentence, i) => {
   const link = Object.assign(document.createElement("a"), {href: `#slide-${i + 1}`, textContent: sentence});
   element("outline").appendChild(document.createElement("li")).append(link);
 });
-slider.max = Math.max(0, stops.length - 1);
 element("events").hidden = isLecture;
 element("shortcuts").checked = setting("shortcuts") !== "false";
 document.documentElement.className = setting("theme") ?? (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light");
 showAddress();
 if (!isLecture) {
-  reserveRoom();
   window.onresize = () => {
     reserveRoom();
     endFilm();

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.sample.RecordedRuns;
+import paxoslab.visualizer.steps.Steps;
 
 @Tag("slow")
 class PageOverviewTest {
@@ -21,7 +22,8 @@ class PageOverviewTest {
         new HtmlExporter(
                 run,
                 RunSources.NONE,
-                ExportedSteps.select(run, RunSources.NONE, options, 100, "a page"),
+                ExportedSteps.select(
+                    Steps.all(run, RunSources.NONE), run, RunSources.NONE, options, 100, "a page"),
                 options.range().excerpt(run, 1, options.at()),
                 options)
             .page(LectureLinks.NONE, _ -> {});

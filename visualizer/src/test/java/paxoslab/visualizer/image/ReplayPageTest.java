@@ -420,7 +420,9 @@ class ReplayPageTest {
     Timeline many = new Timeline(builder.build());
     SnapshotOptions options = new SnapshotOptions(starts.get(15), 1280, 720, Theme.DARK);
 
-    ExportedSteps kept = ExportedSteps.select(many, RunSources.NONE, options, 4, "a page");
+    ExportedSteps kept =
+        ExportedSteps.select(
+            Steps.all(many, RunSources.NONE), many, RunSources.NONE, options, 4, "a page");
     HtmlExporter page =
         new HtmlExporter(
             many, RunSources.NONE, kept, EventRange.ALL.excerpt(many, 1, options.at()), options);

@@ -95,9 +95,9 @@ class StepsTest {
     }
     StepCursor cursor = new StepCursor(steps, new Playhead(run));
     cursor.goTo(3);
-    cursor.moveByInstance(true);
+    cursor.moveBySection(true);
     assertThat(steps.instance(cursor.number())).isEqualTo(1);
-    cursor.moveByInstance(false);
+    cursor.moveBySection(false);
     assertThat(cursor.number()).isOne();
   }
 

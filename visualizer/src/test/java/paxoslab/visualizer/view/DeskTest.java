@@ -27,6 +27,7 @@ import paxoslab.visualizer.sample.LongSample;
 import paxoslab.visualizer.sample.Samples;
 import paxoslab.visualizer.view.ReloadBar.FileChange;
 import paxoslab.visualizer.view.run.LanesView;
+import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Styles;
 import paxoslab.visualizer.view.widgets.ZoomCommand;
 
@@ -46,7 +47,9 @@ class DeskTest {
         pane -> {
           Toolkit.show(pane, LongSample.of(2_000));
           Toolkit.layout(pane);
-          pane.player.setDetail(Detail.EVENTS);
+          while (pane.player.detail() != Detail.EVENTS) {
+            pane.player.changeDetail(MoveDirection.FORWARDS);
+          }
           pane.player.goTo(1_000);
           pane.screens.desk.diagram.zoom(ZoomCommand.IN);
           double before = layout(pane).x(1_000);

@@ -14,6 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
+import paxoslab.visualizer.chapters.Chapter;
+import paxoslab.visualizer.chapters.RunChapters;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.overview.OverviewTarget;
@@ -29,10 +31,10 @@ class DetailTest {
 
   @ParameterizedTest
   @CsvSource({
-    "docs/gallery/01-one-proposer.jsonl, MAIN WHOLE_RUN EVENTS",
-    "docs/gallery/16-stale-get.jsonl, MAIN WHOLE_RUN BALLOTS EVENTS",
-    "labs/shards/gallery/append-twice.jsonl, MAIN WHOLE_RUN SERVERS EVENTS",
-    STORE + ", MAIN BALLOTS EVENTS"
+    "docs/gallery/01-one-proposer.jsonl, CHAPTERS STEPS EVENTS",
+    "docs/gallery/16-stale-get.jsonl, CHAPTERS STEPS EVENTS",
+    "labs/shards/gallery/append-twice.jsonl, CHAPTERS STEPS EVENTS",
+    STORE + ", CHAPTERS STEPS EVENTS"
   })
   void aPresentedRunGoesThroughItsLevelsAndBack(String file, String expected) throws Exception {
     Toolkit.inWindow(
@@ -50,7 +52,7 @@ class DetailTest {
           assertThat(levels).containsExactly(expected.split(" ", -1));
 
           levels.forEach(_ -> Toolkit.press(pane.screen(), KeyCode.E, /* shift= */ true));
-          assertThat(pane.player.detail()).isEqualTo(Detail.MAIN);
+          assertThat(pane.player.detail()).isEqualTo(Detail.CHAPTERS);
           assertThat(pane.player.cursor().number()).isEqualTo(2);
           assertThat(pane.screen()).isSameAs(pane.screens.slide);
         });
@@ -78,6 +80,7 @@ class DetailTest {
         folder,
         pane -> {
           pane.open(ProjectRoot.ofProcess().resolve(STORE));
+          Toolkit.press(pane.screen(), KeyCode.E);
           pane.player.goToStep(21);
           if (presents) {
             Toolkit.press(pane.screen(), KeyCode.F5);
@@ -116,6 +119,7 @@ class DetailTest {
         folder,
         pane -> {
           pane.open(ProjectRoot.ofProcess().resolve(STORE));
+          Toolkit.press(pane.screen(), KeyCode.E);
           int call = Operations.of(pane.player.run().timeline()).all().getLast().call();
           pane.player.openInstance(1);
           if (fromOverview) {
@@ -126,8 +130,59 @@ class DetailTest {
             pane.player.goTo(call);
           }
 
-          assertThat(pane.player.detail()).isEqualTo(Detail.MAIN);
+          assertThat(pane.player.detail()).isEqualTo(Detail.STEPS);
           assertThat(pane.player.cursor().current().events()).contains(call);
+        });
+  }
+
+  @Test
+  void theArrowKeyGoesThroughTheChaptersAndEnterOpensOne() throws Exception {
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          pane.open(ProjectRoot.ofProcess().resolve(STORE));
+          List<Chapter> chapters = RunChapters.of(pane.run().timeline()).all();
+          assertThat(pane.player.cursor().current().isOverview()).isTrue();
+          for (Chapter chapter : chapters) {
+            Toolkit.press(pane.screen(), KeyCode.RIGHT);
+            assertThat(pane.index()).isEqualTo(chapter.span().last());
+            assertThat(pane.screens.desk.diagram.content()).isEqualTo(Content.Run.CHAPTER);
+          }
+          assertThat(pane.player.isAtEnd()).isTrue();
+
+          pane.player.goToStep(2);
+          Toolkit.press(pane.screen(), KeyCode.ENTER);
+          assertThat(pane.player.detail()).isEqualTo(Detail.STEPS);
+          assertThat(chapters.get(1).span().contains(pane.index())).isTrue();
+
+          Toolkit.press(pane.screen(), KeyCode.DOWN);
+          int reached = pane.index();
+          Toolkit.press(pane.screen(), KeyCode.E, /* shift= */ true);
+          Chapter shown = chapters.get(pane.player.cursor().number() - 1);
+          assertThat(shown.number()).isGreaterThan(2);
+          assertThat(shown.span().contains(reached)).isTrue();
+        });
+  }
+
+  @Test
+  void aLongFailingRunOpensOnItsProofWhoseStepsAreOneLevelBelow() throws Exception {
+    Toolkit.inWindow(
+        folder,
+        pane -> {
+          pane.open(
+              ProjectRoot.ofProcess()
+                  .resolve("visualizer/src/test/resources/last-promise-wins.jsonl"));
+          assertThat(pane.player.detail()).isEqualTo(Detail.CHAPTERS);
+          assertThat(pane.player.content()).isEqualTo(Content.Run.PROOF);
+
+          Toolkit.press(pane.screen(), KeyCode.E);
+          Toolkit.press(pane.screen(), KeyCode.RIGHT);
+          assertThat(pane.player.content()).isInstanceOf(Content.Reveal.class);
+
+          Toolkit.press(pane.screen(), KeyCode.E, /* shift= */ true);
+          assertThat(pane.player.content()).isEqualTo(Content.Run.PROOF);
+          Toolkit.press(pane.screen(), KeyCode.LEFT);
+          assertThat(pane.player.cursor().current().isChapter()).isTrue();
         });
   }
 

@@ -122,11 +122,11 @@ class OverviewNavigationTest {
   }
 
   @Test
-  void theListKeepsTheCurrentStepWhenAllStepsAreShown() throws Exception {
+  void theListKeepsTheCurrentStepWhenAChapterIsOpened() throws Exception {
     Toolkit.inWindow(
         folder,
         pane -> {
-          Toolkit.show(pane, Samples.brokenPromise());
+          Toolkit.show(pane, RecordedRuns.open("W03").trace());
           pane.player.goToStep(3);
           Toolkit.press(canvas(pane), KeyCode.E);
 
@@ -157,11 +157,12 @@ class OverviewNavigationTest {
   }
 
   @Test
-  void moreDetailSwitchesBetweenTheStepsOfGroupsAndOfServers() throws Exception {
+  void theEventsOfAGroupAreThoseOfItsServers() throws Exception {
     Toolkit.inWindow(
         folder,
         pane -> {
           Toolkit.show(pane, RecordedRuns.open("W03").trace());
+          Toolkit.press(canvas(pane), KeyCode.E);
           pane.player.goToStep(3);
           int event = pane.player.index();
           int groupSteps = pane.player.cursor().steps().size();

@@ -52,6 +52,8 @@ public sealed interface Content {
     WHOLE,
     /** The overview, which replaces the lanes. */
     OVERVIEW,
+    /** The ring at the end of a chapter, which replaces the lanes. */
+    CHAPTER,
     /** Only the events that prove the run's violation. */
     PROOF
   }

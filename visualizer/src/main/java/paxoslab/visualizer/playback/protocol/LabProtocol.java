@@ -250,7 +250,8 @@ final class LabProtocol extends Protocol {
     return Optional.of(
         log.hasSlots()
             ? new LogTerms("slot", /* firstPosition= */ 1, "accepted", "learned", epochName)
-            : new LogTerms("index", /* firstPosition= */ 1, "stored", "committed", epochName));
+            : new LogTerms(
+                LogTerms.INDEX, /* firstPosition= */ 1, "stored", "committed", epochName));
   }
 
   @Override

@@ -20,11 +20,36 @@ public record LogTerms(
     String tentativeLabel,
     String finalLabel,
     String epochName) {
+  static final String INDEX = "index";
+
   private static final int MAX_DESCRIBED = 5;
 
   /** The end of a phrase about a position, counted from 0, such as {@code " in slot 1"}. */
   public String positionSuffix(int offset) {
     return positionName.isEmpty() ? "" : " in " + positionName + " " + (offset + firstPosition);
+  }
+
+  /** The word for a value that can no longer change, whether or not a server knows that. */
+  public String chosenLabel() {
+    return hasEntries() ? finalLabel : "chosen";
+  }
+
+  /** A position, counted from 0, as the subject of a sentence, such as {@code slot 1}. */
+  public String describePosition(int offset) {
+    if (positionName.isEmpty()) {
+      return "the value";
+    }
+    return (hasEntries() ? "entry" : positionName) + " " + (offset + firstPosition);
+  }
+
+  /** The subject for several positions, such as {@code slots}. */
+  public String pluralName() {
+    return hasEntries() ? "entries" : positionName + "s";
+  }
+
+  /** A Raft log has an entry at each index, whereas slots and instances stand for their values. */
+  private boolean hasEntries() {
+    return positionName.equals(INDEX);
   }
 
   /** Describes the last entries of a log for screen readers, as in "a learned in slot 1". */

@@ -1,10 +1,12 @@
 package paxoslab.visualizer.playback.state;
 
 import java.util.List;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.wire.Brief;
+import paxoslab.wire.Value;
 
 /**
  * One operation of a client, from its call to its result. Events are given by id.
@@ -64,5 +66,16 @@ public record TimelineOperation(
       return Wording.operation(op, key, isRead() ? null : written, limit);
     }
     return Brief.fit(label, (int) Math.min(Integer.MAX_VALUE, op.length() + 2L * limit));
+  }
+
+  /** The label of a completed operation, such as {@code get(k) → "a"}. */
+  public String textWithResult(Timeline run) {
+    String text = text(Wording.LABEL_VALUE);
+    return switch (((TraceEvent.Return) run.event(result)).value()) {
+      case null -> text;
+      case Value.Text(String string) ->
+          text + " → " + Wording.quotedEnd(string, Wording.LABEL_VALUE);
+      case Value other -> text + " → " + Wording.value(other, Wording.LABEL_VALUE);
+    };
   }
 }

@@ -15,6 +15,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.ScrollEvent;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
+import paxoslab.visualizer.cluster.ChapterSlide;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.DiagramLayout;
 import paxoslab.visualizer.drawing.DiagramLayout.ArrowHit;
@@ -172,14 +173,17 @@ public final class LanesView extends CanvasView {
     return content().equals(Content.Run.OVERVIEW);
   }
 
-  /** False while the overview or the student's code replaces the diagram. */
-  private boolean showsLanes() {
-    return codeSnippet == null && !showsOverview();
+  /** False while the overview, a chapter's ring or the student's code replaces the diagram. */
+  public boolean showsLanes() {
+    return codeSnippet == null && !showsOverview() && !content().equals(Content.Run.CHAPTER);
   }
 
   private Drawing draw(DrawingOptions frame) {
     if (showsOverview()) {
       return overview.draw();
+    } else if (content().equals(Content.Run.CHAPTER)) {
+      return ChapterSlide.at(run.timeline(), currentIndex.getAsInt())
+          .draw(frame, CanvasPainter.measure());
     } else if (codeSnippet != null) {
       return CodeDrawing.render(codeSnippet, frame, CanvasPainter.measure());
     }
@@ -269,7 +273,7 @@ public final class LanesView extends CanvasView {
 
   /** Returns the part of the run that is drawn. */
   public Content content() {
-    if (content.equals(Content.Run.OVERVIEW)) {
+    if (content.equals(Content.Run.OVERVIEW) || content.equals(Content.Run.CHAPTER)) {
       return zoom == 1 ? content : Content.Run.WHOLE;
     }
     // The excerpt that a step shows has a fixed layout, so zooming switches to the whole run.
@@ -303,7 +307,7 @@ public final class LanesView extends CanvasView {
     currentIndex = step::shown;
     codeSnippet = step.code();
 
-    if (step.isOverview() && !content.equals(step.diagram())) {
+    if ((step.isOverview() || step.isChapter()) && !content.equals(step.diagram())) {
       setTooltipText(null);
       zoomTo(1);
     }
@@ -372,6 +376,9 @@ public final class LanesView extends CanvasView {
 
   /** Moves the view towards later events, as far as the run reaches. */
   private void panBy(double pixels) {
+    if (!showsLanes()) {
+      return;
+    }
     pan = new Pan(currentLayout().pan() + pixels, currentIndex.getAsInt());
     repaint();
   }

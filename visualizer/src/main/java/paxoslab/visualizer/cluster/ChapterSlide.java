@@ -1,0 +1,198 @@
+package paxoslab.visualizer.cluster;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import paxoslab.topology.ActiveFaults;
+import paxoslab.trace.VirtualTime;
+import paxoslab.visualizer.chapters.Chapter;
+import paxoslab.visualizer.chapters.RunChapters;
+import paxoslab.visualizer.chapters.StateChange;
+import paxoslab.visualizer.drawing.canvas.Box;
+import paxoslab.visualizer.drawing.canvas.Drawing;
+import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.Mark.Font;
+import paxoslab.visualizer.drawing.canvas.Point;
+import paxoslab.visualizer.drawing.canvas.TextMeasure;
+import paxoslab.visualizer.drawing.canvas.Theme;
+import paxoslab.visualizer.playback.GroupLanes;
+import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.NodeState;
+import paxoslab.visualizer.playback.protocol.Protocol;
+
+/**
+ * Draws a chapter's slide: the servers on a ring at the chapter's end, with their partition, the
+ * majority that mattered, and their logs. It has no clients and no messages, so its size doesn't
+ * depend on the run's length or load. Sizes are in the pixels of the layout.
+ */
+public record ChapterSlide(Timeline run, Chapter chapter) {
+  private static final Box WIDE_SIZE = new Box(0, 0, 1080, 470);
+  private static final Box TALL_SIZE = new Box(0, 0, 440, 700);
+  private static final double MARGIN = 20;
+  private static final double RING_FRACTION = 0.5;
+  private static final double CAPTION_HEIGHT = 2.6 * MajorityBand.LINE_HEIGHT;
+  private static final double FOOTER_LINE_HEIGHT = 24;
+  private static final double MAX_ROW_HEIGHT = 56;
+
+  /** The slide of the chapter that holds an event. */
+  public static ChapterSlide at(Timeline run, int event) {
+    return new ChapterSlide(run.folded(), RunChapters.of(run).containing(event).orElseThrow());
+  }
+
+  public Drawing draw(DrawingOptions frame, TextMeasure measure) {
+    boolean isTall = frame.width() < frame.height();
+    Box size = isTall ? TALL_SIZE : WIDE_SIZE;
+    double scale = Math.min(frame.width() / size.width(), frame.height() / size.height());
+    Pen pen = new Pen(frame.theme(), measure, scale);
+    double width = frame.width() / scale;
+    double height = frame.height() / scale - (isTall ? 3 : 1) * FOOTER_LINE_HEIGHT - 12;
+    drawFooter(new Point(MARGIN, height + 4), width - 2 * MARGIN, isTall ? 3 : 1, pen);
+
+    Box ringArea =
+        isTall
+            ? new Box(0, 0, width, RING_FRACTION * height)
+            : new Box(MARGIN, 4, RING_FRACTION * width - MARGIN, height - 8);
+    Box panel =
+        isTall
+            ? new Box(4, ringArea.bottom() + 4, width - 8, height - ringArea.bottom() - 4)
+            : new Box(
+                ringArea.right() + MARGIN, 4, width - ringArea.right() - 2 * MARGIN, height - 8);
+    Optional<MajorityBand> majority = new ChapterMajority(run, chapter, pen.theme).band();
+    drawPanel(panel, majority, pen);
+
+    Ring ring = Ring.ofServers(run, ringArea);
+    PlaybackMoment now = new PlaybackMoment(run.time(last()), last());
+    NodeMarks servers = new NodeMarks(run, now, instance(), servers(), ring, pen);
+    servers.drawLinks();
+    majority.ifPresent(band -> band.draw(ring, pen, /* layer= */ 0));
+    servers.drawNodes(NodeMarks.NO_NODE, NodeMarks.NO_NODE, /* waits= */ List.of());
+    return new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
+  }
+
+  /** Describes the slide for screen readers. */
+  public String description() {
+    List<String> majority =
+        new ChapterMajority(run, chapter, Theme.DARK)
+            .band().stream().map(band -> band.claim() + ": " + band.evidence()).toList();
+    return new RingDescription(run, last(), servers()).describe(majority);
+  }
+
+  private int last() {
+    return chapter.span().last();
+  }
+
+  /** The instance of the rivalry that the chapter is about; -1 if it is about anything else. */
+  private int contestedInstance() {
+    List<StateChange.Preempted> preemptions = chapter.changes(StateChange.Preempted.class);
+    boolean isAboutRivals =
+        Protocol.of(run).drawsVoteBoxes()
+            && !preemptions.isEmpty()
+            && chapter.changes(StateChange.Chosen.class).isEmpty();
+    return isAboutRivals ? preemptions.getLast().instance() : -1;
+  }
+
+  /** The log shows the contested instance, or else where the chosen values end. */
+  private List<Integer> namedPositions() {
+    if (contestedInstance() >= 0) {
+      return List.of(contestedInstance());
+    }
+    int lastChosen =
+        RunChapters.of(run).all().subList(0, chapter.number()).reversed().stream()
+            .flatMap(earlier -> earlier.changes(StateChange.Chosen.class).reversed().stream())
+            .mapToInt(StateChange.Chosen::position)
+            .findFirst()
+            .orElse(-1);
+    int length = servers().stream().mapToInt(server -> server.log().size()).max().orElse(0);
+    return Stream.of(lastChosen, lastChosen + 1)
+        .filter(position -> position >= 0 && position < length)
+        .toList();
+  }
+
+  private boolean hasManyInstances() {
+    return Protocol.of(run).currentInstance(last()) >= 0;
+  }
+
+  /** The Paxos instance whose promises the ring shows; -1 for none, or for the only one. */
+  private int instance() {
+    return hasManyInstances() ? contestedInstance() : -1;
+  }
+
+  private List<NodeState> servers() {
+    return run.peerLanes().stream().map(this::server).toList();
+  }
+
+  private NodeState server(int lane) {
+    NodeState node = Protocol.of(run).node(last(), lane, instance());
+    String caption =
+        faultOf(lane)
+            .orElseGet(
+                () -> Protocol.of(run).drawsVoteBoxes() || tellsRole(node) ? node.role() : "");
+    return new NodeState(
+        node.state(), caption, node.epoch(), node.leads(), node.down(), node.log());
+  }
+
+  /** Under a log, a follower's last vote or proposal says nothing about the chapter. */
+  private boolean tellsRole(NodeState node) {
+    return node.leads() || Protocol.of(run).logTerms().isEmpty();
+  }
+
+  /** The faults that the ring's shapes don't show, or hardly. */
+  private Optional<String> faultOf(int server) {
+    ActiveFaults faults = run.faultsAfter(last());
+    if (faults.isDeaf(server)) {
+      return Optional.of("deaf");
+    } else if (!faults.isDown(server) && !faults.canCall(server, server)) {
+      return Optional.of("paused");
+    }
+    boolean isAlone =
+        run.peerLanes().size() > 1
+            && run.peerLanes().stream()
+                .allMatch(
+                    other -> other == server || faults.drops(server, other, /* isRequest= */ true));
+    return Optional.of("cut off").filter(_ -> isAlone);
+  }
+
+  private void drawPanel(Box panel, Optional<MajorityBand> majority, Pen pen) {
+    if (GroupLanes.areUsed(run)) {
+      new ShardTable(run, chapter, pen).draw(panel);
+    } else if (Protocol.of(run).logTerms().isEmpty() || Protocol.of(run).longestLog() == 0) {
+      new OperationList(run, chapter, pen).draw(panel);
+    } else {
+      double logsHeight = RingLogs.height(run.peerLanes().size(), MAX_ROW_HEIGHT);
+      double top = panel.y() + Math.max(0, panel.height() - CAPTION_HEIGHT - logsHeight) / 2;
+      Box caption = new Box(panel.x(), top, panel.width(), 2.2 * MajorityBand.LINE_HEIGHT);
+      majority.ifPresent(band -> band.drawCaption(caption, pen, run));
+      top += CAPTION_HEIGHT;
+      new RingLogs(
+              run,
+              last(),
+              servers(),
+              namedPositions(),
+              pen,
+              new MajorityMarks(run, last(), last(), servers()))
+          .draw(
+              new Box(panel.x(), top, panel.width(), panel.bottom() - top),
+              MAX_ROW_HEIGHT,
+              Protocol.of(run).longestLog());
+    }
+  }
+
+  /** The chapter's time, and the changes for which its sentence has no room. */
+  private void drawFooter(Point topLeft, double width, int maxLines, Pen pen) {
+    int first = Math.max(0, chapter.span().first() - 1);
+    List<String> facts = new ArrayList<>();
+    facts.add(
+        VirtualTime.formatPrecise(run.time(first))
+            + " to "
+            + VirtualTime.formatPrecise(run.time(last())));
+    facts.addAll(RunChapters.of(run).text(chapter).remainder());
+    String text = String.join(" · ", facts);
+    Font font = pen.width(text, Pen.TEXT) <= maxLines * width ? Pen.TEXT : Pen.SMALL;
+    Point at = topLeft.plus(0, FOOTER_LINE_HEIGHT / 2);
+    for (String line : pen.wrap(text, font, width, maxLines)) {
+      pen.text(line, at, font, pen.theme.second(), Pen.LEFT);
+      at = at.plus(0, FOOTER_LINE_HEIGHT);
+    }
+  }
+}
