@@ -16,6 +16,7 @@ import javax.imageio.ImageIO;
 import paxoslab.trace.ShivizLog;
 import paxoslab.trace.TraceEvent;
 import paxoslab.util.files.WholeFile;
+import paxoslab.visualizer.chapters.RunChapters;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -167,17 +168,25 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       return new SlidePainter(timeline, slides, size, measure).draw(slides.get(number));
     } else if (!asked && timeline.trace().findings().isEmpty()) {
       return diagram.drawOverview(size, Slide.of(RunOverview.of(timeline).summary()));
-    } else if (GroupLanes.areUsed(timeline)
-        && stops.notes().isEmpty()
-        && timeline.trace().findings().isEmpty()) {
-      Step event =
-          Steps.all(timeline, RunSources.NONE).atEvent(timeline.nearestEvent(options.at()));
-      return diagram.draw(
-          size, event.shown(), event.diagram(), event.text(), List.of(event.text()));
+    } else if (timeline.trace().findings().isEmpty()
+        && (GroupLanes.areUsed(timeline) || !RunChapters.of(timeline).isEmpty())) {
+      return slideAt(timeline.nearestEvent(options.at()), measure);
     }
     int end = Math.max(0, timeline.size() - 1);
     int usual = Findings.mainViolation(timeline.trace()).map(timeline::eventOf).orElse(end);
     return diagram.draw(size, asked ? timeline.nearestEvent(options.at()) : usual);
+  }
+
+  /** The chapter that ends at an event, or else that event among the steps around it. */
+  private Drawing slideAt(int event, TextMeasure measure) {
+    Steps talk = Steps.talk(timeline, LectureStops.NONE, RunSources.NONE);
+    Step slide =
+        RunChapters.of(timeline)
+            .containing(event)
+            .filter(chapter -> chapter.span().last() == event)
+            .map(chapter -> talk.get(chapter.number()))
+            .orElseGet(() -> talk.atEvent(event));
+    return new SlidePainter(timeline, talk, frame(), measure).draw(slide);
   }
 
   /** The type of a slide of the same size, as far as the lanes fit. */
