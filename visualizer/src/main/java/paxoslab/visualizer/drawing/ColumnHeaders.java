@@ -71,7 +71,7 @@ final class ColumnHeaders extends DiagramPainter {
    * applies.
    */
   private @Nullable String status(int lane) {
-    if (timeline.size() == 0) {
+    if (timeline.size() == 0 || view.isSharedRow(lane)) {
       return null;
     } else if (view.isGroupLane(lane)) {
       return GroupCrashMarks.describeServers(plan, lane);
@@ -85,7 +85,7 @@ final class ColumnHeaders extends DiagramPainter {
       String fullText = "leads " + role.epochName() + " " + role.epoch();
       return page.width(fullText, plainFont(14)) <= view.laneHeight() ? fullText : "leads";
     }
-    for (Cut cut : Cut.after(plan.present(), timeline)) {
+    for (Cut cut : plan.showsPartitions() ? Cut.after(plan.present(), timeline) : List.<Cut>of()) {
       // These are the isolated nodes or, for a one-way cut, its sender and its receiver.
       List<Integer> affectedLanes = cut.named(timeline, _ -> true);
       if (cut.isOneWay() && affectedLanes.get(0) == lane) {
@@ -94,14 +94,14 @@ final class ColumnHeaders extends DiagramPainter {
         return "cut off";
       }
     }
-    return null;
+    return new SideMarks(plan).sideOf(lane).map(side -> "side " + side.letter()).orElse(null);
   }
 
   private void drawNames(double top) {
     Font font = boldFont(view.laneHeight() < page.px(100) ? 16 : 20);
     for (int lane : view.lanes()) {
       Point head = new Point(view.y(lane), top + page.px(20));
-      page.centred(head, view.name(lane), font, theme.text());
+      page.centred(head, view.rowName(lane), font, theme.text());
     }
   }
 

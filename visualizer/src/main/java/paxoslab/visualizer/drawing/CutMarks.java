@@ -18,9 +18,11 @@ import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
-import paxoslab.visualizer.playback.GroupLanes;
 
-/** Draws the partitions of the network as walls, fences and tints. */
+/**
+ * Draws the partitions of the network. A lecture or a what-if has walls, fences and tints, and any
+ * other diagram has {@link SideMarks}.
+ */
 final class CutMarks extends DiagramPainter {
   private static final double CUT = Labels.PROOF - 2;
   private static final double WALL = 4;
@@ -30,17 +32,17 @@ final class CutMarks extends DiagramPainter {
 
   private static final double HATCH = 8;
   private static final double CUT_OFF_SHADE = 0.13;
-  private static final double EARLIER_SHADE = 0.055;
-  private static final int MAX_TINTS = 3;
 
-  /** The gap between the tints of two sides on a page. */
-  private static final double SEAM = 4;
+  private static final int MAX_TINTS = 3;
 
   CutMarks(Plan plan) {
     super(plan);
   }
 
   void draw() {
+    if (!plan.showsPartitions()) {
+      return;
+    }
     // In a lecture the words of a cut have their place before it is drawn.
     Stream<Cut> cuts = view.cuts().stream();
     cuts.filter(cut -> !plan.isHidden(cut.start()) || plan.isSlide())
@@ -65,22 +67,21 @@ final class CutMarks extends DiagramPainter {
       return;
     }
     if (!plan.hasWalls()) {
-      drawOnPage(cut, new VoteMarks(plan).leftOf(cut.start(), left), right, over);
+      double start = plan.isReplay() ? new VoteMarks(plan).leftOf(cut.start(), left) : left;
+      if (!plan.isHidden(cut.start()) && start < right) {
+        new SideMarks(plan).drawShade(cut, start, right);
+      }
       return;
     }
     Predicate<Arrow> stopped = a -> Route.isCut(a, timeline) && plan.isDrawn(a);
-    if (!matters
-        && !plan.isSlide()
+    if (!plan.isSlide()
         && !plan.isManual()
-        && content.events() != null
         && cut.isOneWay()
         && view.arrows().stream().noneMatch(stopped)) {
       return; // All messages in sight would pass through this wall.
     }
     Font font = sketch.font(14, false);
-    String words =
-        cut.words(
-            timeline, lane -> !(plan.isWhatIf() || plan.isWordedProof()) || !view.isFolded(lane));
+    String words = cut.words(timeline, lane -> !plan.isWhatIf() || !view.isFolded(lane));
     double wide = sketch.width(words, font) + sketch.px(12);
     boolean past = cut.end() < plan.chosenMessage();
     if (!plan.isSlide() && end - left < wide && (past || !view.shows(cut.start()))) {
@@ -155,28 +156,6 @@ final class CutMarks extends DiagramPainter {
     return left > view.area().x() || (view.shows(cut.start()) && plan.isKept(cut.start()));
   }
 
-  /**
-   * {@link PageStatus} names the current partition, and earlier ones are bands. The lanes of a side
-   * are often not adjacent, so that its own messages would cross walls.
-   */
-  private void drawOnPage(Cut cut, double left, double right, boolean over) {
-    if (plan.isHidden(cut.start()) || right <= left) {
-      return;
-    }
-    if (over) {
-      // Without labels, the shades of earlier sides would suggest who reached whom.
-      int ink = theme.faint(theme.text(), EARLIER_SHADE);
-      Box band = new Box(left, view.area().y(), right - left, view.area().height());
-      sketch.behind(band, ink);
-      labels.background(band, ink);
-      legend.shade("an earlier partition", ink);
-    } else if (hasTints(cut)) {
-      tint(cut, left, right);
-    } else {
-      borders(cut).forEach(y -> wall(left, right, y, hasVisibleStart(cut, left), over));
-    }
-  }
-
   private void wall(double left, double right, double y, boolean begun, boolean over) {
     sketch.line(new Point(left, y), new Point(right, y), WALL, theme.faint(theme.text(), 0.12));
     // The hatching tells a wall from a lane.
@@ -196,48 +175,23 @@ final class CutMarks extends DiagramPainter {
   }
 
   private boolean hasTints(Cut cut) {
-    return cut.groups().size() > 1 && !view.hasGroupBoxes() && !splitsLane(cut);
+    return cut.groups().size() > 1 && !view.hasGroupBoxes();
   }
 
   /** Gives each side that is cut off its own tint, because a wall looks like one more lane. */
   private void tint(Cut cut, double left, double right) {
-    // A side without a tint would seem to be the majority.
-    List<List<Integer>> sides =
-        plan.isReplay() && cut.leavesNoMajority(timeline)
-            ? cut.allSides(timeline)
-            : cut.smallerSides(timeline);
+    List<List<Integer>> sides = cut.smallerSides(timeline);
     for (int side = 0; side < sides.size(); side++) {
-      double shade = CUT_OFF_SHADE * (plan.hasWalls() ? 1 + side % MAX_TINTS : 1);
+      double shade = CUT_OFF_SHADE * (1 + side % MAX_TINTS);
       int ink = theme.faint(theme.text(), shade);
       List<Integer> lanes = view.lanes().stream().filter(sides.get(side)::contains).toList();
       for (int lane : lanes) {
         Box band =
             new Box(
                 left, view.y(lane) - view.laneHeight() / 2, right - left, view.laneHeight() + 1);
-        int row = view.lanes().indexOf(lane);
-        boolean continuesSide = row > 0 && lanes.contains(view.lanes().get(row - 1));
-        double seam = plan.hasWalls() || continuesSide ? 0 : sketch.px(SEAM);
-        sketch.behind(new Box(left, band.y() + seam, band.width(), band.height() - seam), ink);
+        sketch.behind(band, ink);
         labels.background(band, ink);
-        if (!plan.hasWalls() && (sides.size() > 1 || lanes.size() > 1)) {
-          nameSide(band, lanes.stream().filter(other -> other != lane).map(view::name).toList());
-        }
       }
-      // A wall has its own label.
-      if (!plan.hasWalls() && !lanes.isEmpty()) {
-        legend.shade("cut off", ink);
-      }
-    }
-  }
-
-  /** The lanes of a side are often not adjacent, so each says whom it reaches. */
-  private void nameSide(Box band, List<String> others) {
-    String text = others.isEmpty() ? "alone" : "with " + Legend.listed(others);
-    Font font = plainFont(14);
-    double x = band.right() - sketch.width(text, font) / 2 - sketch.px(6);
-    Point place = new Point(x, band.centre().y() - 0.6 * font.size() - sketch.px(3));
-    if (x - sketch.width(text, font) / 2 > band.x() && place.y() > band.y()) {
-      labels.near(List.of(place), text, font, theme.second(), /* rank= */ 0);
     }
   }
 
@@ -309,17 +263,11 @@ final class CutMarks extends DiagramPainter {
     sketch.line(new Point(x, y - half), new Point(x, y + half), 2, theme.text());
   }
 
-  private boolean splitsLane(Cut cut) {
-    return view.hasGroupLanes() && GroupLanes.splitsGroup(cut, timeline);
-  }
-
   /** The heights at which neighbours are on different sides, or else one above all lanes. */
   private List<Double> borders(Cut cut) {
     List<Integer> lanes = view.lanes();
     double above = view.area().y() - sketch.px(2);
-    if (splitsLane(cut)) {
-      return List.of(above);
-    }
+
     if (cut.links() instanceof NetworkCut.OneWay link) {
       double from = view.y(link.from());
       double to = view.y(link.to());

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.layout.GroupRows;
 import paxoslab.visualizer.drawing.layout.LaneLayout;
+import paxoslab.visualizer.drawing.layout.PageRows;
 import paxoslab.visualizer.drawing.layout.Viewport;
 import paxoslab.visualizer.drawing.layout.VoteBox;
 import paxoslab.visualizer.playback.Arrow;
@@ -36,10 +37,10 @@ record DiagramDescription(Plan plan) {
     List<String> sentences = new ArrayList<>();
     sentences.add(
         "A diagram over time of "
-            + Phrases.joinWithAnd(view.lanes().stream().map(view::name).toList()));
+            + Phrases.joinWithAnd(view.lanes().stream().map(view::rowName).toList()));
     sentences.addAll(
         switch (view.layout()) {
-          case LaneLayout.Even _ -> describeServers();
+          case LaneLayout.Even _, PageRows _ -> describeServers();
           case GroupRows groups -> describeShards(groups.shardHistory());
         });
     Cut.after(plan.present(), run).forEach(cut -> sentences.add(cut.words(run, _ -> true)));

@@ -207,7 +207,7 @@ final class EventMarks extends DiagramPainter {
   }
 
   private boolean hasDot(int index, TraceEvent event) {
-    if (event instanceof TraceEvent.Disk) {
+    if (event instanceof TraceEvent.Disk || plan.isOfResults()) {
       return !plan.inShort(index).isEmpty();
     } else if (protocol.drawsVoteBoxes()) {
       return ForgettingTracker.isMinAboveZero(event);

@@ -58,13 +58,7 @@ final class Headline extends DiagramPainter {
 
   void draw(Slide slide) {
     new TitleLines(sketch).draw(timeline, timeline.scenarioAt(plan.present()), slide, status());
-    // While a proof is revealed step by step, lay out all of its boxes so that none moves later.
-    List<Box> bounds =
-        layOutBoxes(
-            header,
-            curtain.isOpen()
-                ? slide.boxes()
-                : ProofPoint.listFor(shownViolation().orElseThrow(), timeline));
+    List<Box> bounds = layOutBoxes(header, slide.boxes());
     for (int i = 0; i < slide.boxes().size(); i++) {
       drawBox(slide, i, bounds.get(i));
     }

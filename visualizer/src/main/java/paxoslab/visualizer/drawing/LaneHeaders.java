@@ -197,8 +197,9 @@ final class LaneHeaders extends DiagramPainter {
     boolean isMuted = isDown(lane) && !view.isGroupLane(lane) && !view.hasGroupBoxes();
     Font font = new Font(fontSize, /* bold= */ true);
     sketch.fitted(
-        left, baseline, room, view.name(lane), font, isMuted ? theme.muted() : theme.text());
+        left, baseline, room, view.rowName(lane), font, isMuted ? theme.muted() : theme.text());
 
+    new SideMarks(plan).drawBadge(lane);
     nextBaseline = baseline + sketch.px(content instanceof Content.Lecture ? 20 : 22);
     baselineLimit = bottomOfRow(lane);
     drawSubtitle(lane);
@@ -293,7 +294,9 @@ final class LaneHeaders extends DiagramPainter {
     // A subtitle must not touch the heading of the row of values below the lanes.
     boolean hasValueRow = plan.hasObject();
     boolean crowded = hasValueRow && view.laneHeight() < sketch.px(MIN_LANE_HEIGHT_ABOVE_VALUE_ROW);
-    if (group != null) {
+    if (view.isSharedRow(lane)) {
+      return;
+    } else if (group != null) {
       String servers = group.nodes().size() + " servers";
       sketch.fitted(left, nextBaseline, width - left, servers, font, theme.second());
     } else if (view.isGroupLane(lane)) {

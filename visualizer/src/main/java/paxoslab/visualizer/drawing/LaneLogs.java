@@ -7,6 +7,7 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.LogColumns;
 import paxoslab.visualizer.drawing.logs.LogCells;
 import paxoslab.visualizer.drawing.logs.LogTable;
 import paxoslab.visualizer.drawing.logs.NamedPositions;
@@ -35,6 +36,7 @@ final class LaneLogs extends DiagramPainter {
   private static final double MAX_STORE_FRACTION = 0.39;
   private static final double MAX_WHOLE_LOG_FRACTION = 0.19;
   private static final double LONG_LOG_FRACTION = 0.15;
+  private static final double MAX_PAGE_FRACTION = 0.22;
 
   private final LogCells cells = new LogCells(timeline, sketch);
   private final LogTable table;
@@ -48,6 +50,9 @@ final class LaneLogs extends DiagramPainter {
         new Box(room.x(), 0, room.width(), Math.min(room.height(), rowHeight(sketch, timeline)));
     if (protocol.drawsVoteBoxes()) {
       table = LogTable.ofOne(cells, index, Math.max(0, plan.lastInstance()), row);
+    } else if (content instanceof Content.Replay page && page.log() != null) {
+      List<Integer> named = NamedPositions.ofStep(timeline, index, page.instance(), page.current());
+      table = LogTable.ofPage(cells, index, page.log(), named, row);
     } else {
       Content step = plan.reveal() == null ? content : plan.reveal();
       List<Integer> named = NamedPositions.of(timeline, index, step, shownViolation().orElse(null));
@@ -89,6 +94,21 @@ final class LaneLogs extends DiagramPainter {
     boolean hasOneCell =
         protocol.stateTable(/* instance= */ 0, /* index= */ -1).headings().size() < 2;
     return Math.max(column + gaps, LONG_LOG_FRACTION * diagram + (hasOneCell ? column : 0));
+  }
+
+  /** How much wider the logs are on a page of steps, so that they have all of its columns. */
+  static double extraWidthOnPage(Sketch sketch, Timeline run) {
+    Protocol protocol = Protocol.of(run);
+    if (!protocol.hasLogBesideLanes() || protocol.drawsVoteBoxes()) {
+      return 0;
+    }
+    double column = new LogCells(run, sketch).narrowColumnWidth(rowHeight(sketch, run));
+    double wanted =
+        protocol.longestLog() <= LogColumns.MAX_POSITIONS
+            ? 0
+            : LogColumns.MAX_POSITIONS * column + sketch.px(2 * LogTable.GAP_WIDTH);
+    return Math.max(
+        0, Math.min(wanted, MAX_PAGE_FRACTION * sketch.frame().width()) - width(sketch, run));
   }
 
   /** True for a store on Paxos, whose logs stand for all of its servers' state. */

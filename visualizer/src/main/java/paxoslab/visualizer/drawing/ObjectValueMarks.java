@@ -158,11 +158,11 @@ final class ObjectValueMarks extends DiagramPainter {
   private void explainWrongResult(TimelineOperation operation) {
     int returnedPosition = history.positionOfResult(timeline, operation);
     Box bar = bars.bounds(operation);
-    // The arrow begins below the bar's text.
+    // The arrow begins below the bar's text, unless that lies above the bar.
+    double textHeight = sketch.px(plan.isOfResults() ? 0 : 18);
     Point from =
         new Point(
-            bar.x() + sketch.px(PADDING),
-            Math.min(bar.bottom() + sketch.px(18), top - sketch.px(16)));
+            bar.x() + sketch.px(PADDING), Math.min(bar.bottom() + textHeight, top - sketch.px(16)));
     if (returnedPosition >= 0) {
       pointAtReturnedValue(operation, from, returnedPosition);
     } else if (operation.isRead() && history.hasAllWrites(timeline)) {

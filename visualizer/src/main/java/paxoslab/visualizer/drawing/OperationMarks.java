@@ -56,6 +56,7 @@ final class OperationMarks extends DiagramPainter {
     boolean areCounted =
         content instanceof Content.Excerpt proof
             && shownViolation().isPresent()
+            && !plan.isOfResults()
             && Gap.inProof(proof.events(), timeline).stream()
                 .anyMatch(gap -> gap.counts().containsKey(Gap.Unit.OPERATION));
     if (!plan.isReplay() && !plan.isWhatIf() && !areCounted && omitsAny()) {
@@ -120,7 +121,8 @@ final class OperationMarks extends DiagramPainter {
   }
 
   private boolean isInView(TimelineOperation operation) {
-    boolean clientHasLane = !view.isFolded(operation.client());
+    boolean clientHasLane =
+        !view.isFolded(operation.client()) && !view.isSharedRow(operation.client());
     return !plan.isHidden(operation.call())
         && clientHasLane
         && view.shows(operation.call(), endIndex(operation));
@@ -299,7 +301,10 @@ final class OperationMarks extends DiagramPainter {
 
   private void write(TimelineOperation operation, double left, String text, Font font) {
     double lane = view.y(operation.client());
-    boolean isAbove = timeline.peerLanes().stream().allMatch(server -> view.y(server) > lane);
+    // Without arrows, the text can keep clear of the lines to the values below.
+    boolean isAbove =
+        plan.isOfResults()
+            || timeline.peerLanes().stream().allMatch(server -> view.y(server) > lane);
     double distance = sketch.px(DiagramSizes.BAR_HEIGHT / 2 + 1) + 0.58 * font.size();
     Point middle =
         new Point(left + sketch.width(text, font) / 2, lane + (isAbove ? -distance : distance));

@@ -68,13 +68,20 @@ final class PauseMarks extends DiagramPainter {
       page.gaps().forEach(gap -> drawGap(gap, Labels.CURRENT));
     } else if (plan.reveal() != null) {
       plan.reveal().gaps().forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
-    } else if (content instanceof Content.Excerpt proof && shownViolation().isPresent()) {
+    } else if (content instanceof Content.Excerpt proof
+        && shownViolation().isPresent()
+        && !plan.isOfResults()) {
       Gap.inProof(proof.events(), timeline).forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
     }
   }
 
-  /** Counts the messages that a violation's diagram omits, which happens at almost every step. */
+  /** Says that a verdict omits messages, and counts those that the steps to it omit. */
   void drawOmittedMessages() {
+    if (plan.isVerdict()) {
+      noteOmission(
+          plan.isOfResults() ? "messages and faults omitted" : "only the proof's messages");
+      return;
+    }
     int last = plan.reveal() == null ? timeline.size() : plan.reveal().last();
     int count =
         shownViolation()
@@ -83,7 +90,10 @@ final class PauseMarks extends DiagramPainter {
     if (count == 0) {
       return;
     }
-    String text = (barHasCount() ? "other messages" : Phrases.count(count, "message")) + " omitted";
+    noteOmission((barHasCount() ? "other messages" : Phrases.count(count, "message")) + " omitted");
+  }
+
+  private void noteOmission(String text) {
     if (sketch.isDown() || LaneHeaders.isNarrow(sketch)) {
       labelInCorner(text); // These have no legend.
     } else {

@@ -158,9 +158,24 @@ record Plan(
         step);
   }
 
-  /** False on a page of steps, which shows the sides of a partition by their shades. */
+  /** True where the lanes are ordered by the sides of the partitions, with walls between them. */
   boolean hasWalls() {
-    return !isReplay() || sketch.isDown();
+    return content instanceof Content.Lecture || isWhatIf();
+  }
+
+  /** False on a verdict, unless it is about progress, which depends on who reaches whom. */
+  boolean showsPartitions() {
+    return !isVerdict() || focus.filter(found -> found.kind() == Finding.Kind.PROGRESS).isPresent();
+  }
+
+  /** True on the slide that states a violation. */
+  boolean isVerdict() {
+    return content instanceof Content.Excerpt excerpt && excerpt.verdict() != null;
+  }
+
+  /** True on a verdict that the clients' results prove, without any message. */
+  boolean isOfResults() {
+    return content.isOfResults();
   }
 
   Curtain curtain() {
@@ -294,15 +309,23 @@ record Plan(
     return !sketch.isDown() && !view.dense() && !hidesClients;
   }
 
-  static boolean hasObject(Timeline run) {
-    return !Protocol.of(run).drawsVoteBoxes()
+  /** The steps of a run leave the values to its verdict, which has them if it is about a result. */
+  static boolean hasObject(Timeline run, Content content) {
+    boolean wantsValues =
+        switch (content) {
+          case Content.Stepwise _, Content.WhatIf _ -> false;
+          case Content.Excerpt excerpt -> excerpt.isOfResults();
+          case Content.Run _, Content.Lecture _ -> true;
+        };
+    return wantsValues
+        && !Protocol.of(run).drawsVoteBoxes()
         && ShardHistory.of(run).isEmpty()
         && ObjectHistory.of(run).values().size() > 1;
   }
 
   /** True where the picture shows the values of an object below the lanes. */
   boolean hasObject() {
-    return shown != null && !isWhatIf() && !isReplay() && hasBars() && hasObject(timeline);
+    return shown != null && reveal == null && hasBars() && hasObject(timeline, content);
   }
 
   /** True if a lecture stops at the step of an event. */

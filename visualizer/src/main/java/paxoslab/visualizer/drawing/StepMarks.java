@@ -12,6 +12,7 @@ import paxoslab.visualizer.drawing.canvas.Polyline;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.wire.Brief;
 
@@ -53,7 +54,7 @@ final class StepMarks extends DiagramPainter {
     Map<SharedLabel, List<Polyline>> linesByLabel = new LinkedHashMap<>();
     for (Route route : Route.apart(routes, sketch.px(CLOCK_WIDTH), plan)) {
       Arrow arrow = route.arrow();
-      boolean current = step.current().arrows().contains(arrow);
+      boolean current = step.current().arrows().contains(arrow) || causesChange(arrow);
       // The servers' messages from earlier pages are too many to show before they arrive.
       boolean isAwaited = arrow.start() < step.firstEvent() && arrow.isUnderWay(plan.present());
       if (plan.isHidden(arrow.start()) || (isAwaited && !current && !arrow.isOfClient(timeline))) {
@@ -86,6 +87,15 @@ final class StepMarks extends DiagramPainter {
                             ? Labels.CURRENT
                             : (double) label.requestColumn / timeline.columnCount())
                     ::orElse));
+  }
+
+  /** True for the message to which a step without messages reacts, as a leader that steps down. */
+  private boolean causesChange(Arrow arrow) {
+    return step.current().arrows().isEmpty()
+        && arrow.isHeard()
+        && !arrow.isOfClient(timeline)
+        && step.current().points().stream()
+            .anyMatch(point -> Origins.stimulus(timeline, point) == arrow.end());
   }
 
   /** A label and its shorter forms. A duplicate says so until a caption does. */

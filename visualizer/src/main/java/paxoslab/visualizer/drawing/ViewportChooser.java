@@ -2,6 +2,7 @@ package paxoslab.visualizer.drawing;
 
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -9,6 +10,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Memo;
@@ -28,6 +30,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.EventSelection;
+import paxoslab.visualizer.playback.selection.VerdictEvents;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
@@ -98,10 +101,8 @@ final class ViewportChooser {
 
   private Viewport viewWithClients(DrawingOptions options, Box area, int present, Content content) {
     if (content instanceof Content.Replay step) {
-      Viewport page =
-          Viewport.of(step.axis(), area, options.scale(), /* middle= */ 0, /* zoom= */ 0)
-              .without(lanesWhere(lane -> !step.lanes().contains(lane)));
-      return step.hasGroupLanes() ? page.withGroupLanes() : page;
+      return Viewport.of(step.axis(), area, options.scale(), /* middle= */ 0, /* zoom= */ 0)
+          .withRows(step.rows());
     }
     Viewport view = viewOfLanes(options, area, present, content);
     ShardHistory shards =
@@ -131,7 +132,8 @@ final class ViewportChooser {
     if (events != null) {
       Set<Integer> marked =
           content instanceof Content.Lecture lecture ? lecture.cited() : numberedEvents(present);
-      return partialAxes.get(List.of(events, marked), () -> newAxis(events, marked));
+      return partialAxes.get(
+          List.of(events, marked, content.isOfResults()), () -> newAxis(content, events, marked));
     }
     if (wholeAxis == null) {
       BitSet all = EventSelection.of(timeline).forWholeRun();
@@ -196,25 +198,30 @@ final class ViewportChooser {
       view = view.endingAt(present);
     }
     view = withoutIdleClients(view.panned(options.pan()), drawn);
-    if (excerpt != null) {
+    if (content instanceof Content.Excerpt(BitSet _, VerdictEvents verdict) && verdict != null) {
+      // The user may have selected an event outside the proof.
+      Set<Integer> selected = new HashSet<>(List.of(timeline.lane(present)));
+      if (!verdict.isOfResults()) {
+        EventSelection.of(timeline).forSelectedEvent(present).stream()
+            .map(timeline::lane)
+            .forEach(selected::add);
+      }
+      boolean isAtDeadline = MissedDeadline.endsAt(present, timeline);
+      view =
+          view.without(
+              verdict.omittedServers().stream()
+                  .filter(lane -> isAtDeadline || !selected.contains(lane))
+                  .toList());
+    } else if (excerpt != null) {
       view = view.without(EventSelection.of(timeline).idleServers(excerpt));
     }
-    return canKeepLaneOrder(view, excerpt) ? view.inPlainOrder() : view;
-  }
-
-  /**
-   * Lanes are normally reordered so that each side of a partition is contiguous. Returns true for a
-   * run with terms or views in which that is unnecessary.
-   */
-  private boolean canKeepLaneOrder(Viewport view, @Nullable BitSet excerpt) {
-    boolean hasTerms = view.ribbon() > 0;
-    boolean avoidsPartitions =
-        excerpt != null
-            && view.cuts().stream().allMatch(cut -> excerpt.get(cut.start(), cut.end()).isEmpty());
-    // Any partition of three servers isolates one, which can be outlined wherever its lane is.
-    boolean hasThreeLanes =
-        view.lanes().size() == 3 && view.lanes().containsAll(timeline.peerLanes());
-    return hasTerms && (hasThreeLanes || avoidsPartitions);
+    // The arrow from a wrong result to the values below the lanes then crosses no other operation.
+    return Evidence.violationToShow(timeline, present)
+        .filter(_ -> content.isOfResults())
+        .map(timeline::eventOf)
+        .map(timeline::lane)
+        .map(view::withLast)
+        .orElseGet(view::inPlainOrder);
   }
 
   /**
@@ -273,14 +280,17 @@ final class ViewportChooser {
     return widenedViews.get(List.of(view, shown), () -> labelSpacing.widen(view, shown));
   }
 
-  private Axis newAxis(BitSet kept, Set<Integer> marked) {
-    if (!Protocol.of(timeline).drawsVoteBoxes() || timeline.size() == 0) {
+  private Axis newAxis(Content content, BitSet kept, Set<Integer> marked) {
+    if (content.isOfResults()) {
+      return Axis.of(timeline, kept, marked).withoutPauses();
+    } else if (!Protocol.of(timeline).drawsVoteBoxes() || timeline.size() == 0) {
       return Axis.of(timeline, kept, marked);
     }
     boolean isProof =
-        timeline.trace().findings().stream()
-            .map(EventSelection.of(timeline)::forViolation)
-            .anyMatch(kept::equals);
+        (content instanceof Content.Excerpt excerpt && excerpt.verdict() != null)
+            || timeline.trace().findings().stream()
+                .map(EventSelection.of(timeline)::forViolation)
+                .anyMatch(kept::equals);
     BitSet placed = (BitSet) kept.clone();
     marked.forEach(placed::set);
     return BallotAxis.of(
@@ -296,7 +306,14 @@ final class ViewportChooser {
     BitSet events =
         Objects.requireNonNullElseGet(
             resolved.events(), () -> EventSelection.of(timeline).forWholeRun());
-    return wanted instanceof Content.Run ? withCurrent(events, present) : events;
+    if (resolved.isOfResults()) {
+      BitSet shown = (BitSet) events.clone();
+      shown.set(present);
+      return shown;
+    }
+    return wanted instanceof Content.Reveal || wanted instanceof Content.Run
+        ? withCurrent(events, present)
+        : events;
   }
 
   private BitSet withCurrent(BitSet events, int present) {
@@ -315,19 +332,22 @@ final class ViewportChooser {
   }
 
   /**
-   * Resolves {@code Run.PROOF} to the excerpt that proves the violation. The content is unchanged
-   * if the user has zoomed, or if the run has shards, whose diagram always has the same events.
+   * Resolves {@code Run.PROOF} to the excerpt that proves the violation, and a step of a failing
+   * run to the excerpt that the steps reveal. If the user has zoomed, or if the run has shards,
+   * whose diagram always has the same events, both are {@code Run.PROOF}.
    */
   Content resolveProof(DrawingOptions options, int present, Content content) {
-    if (!content.equals(Content.Run.PROOF)
-        || options.zoom() != 1
-        || ShardHistory.of(timeline).isPresent()) {
+    if (!content.equals(Content.Run.PROOF) && !(content instanceof Content.Reveal)) {
       return content;
     }
-    return Evidence.violationToShow(timeline, present)
-        .<Content>map(
-            violation -> new Content.Excerpt(EventSelection.of(timeline).forViolation(violation)))
-        .orElse(content);
+    Finding violation = Evidence.violationToShow(timeline, present).orElse(null);
+    if (violation == null || options.zoom() != 1 || ShardHistory.of(timeline).isPresent()) {
+      return Content.Run.PROOF;
+    } else if (content instanceof Content.Reveal) {
+      return new Content.Excerpt(EventSelection.of(timeline).forViolation(violation));
+    }
+    VerdictEvents verdict = VerdictEvents.of(violation, timeline);
+    return new Content.Excerpt(verdict.events(), verdict);
   }
 
   /** The numbered events, which need room for a label. */

@@ -6,10 +6,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Orders a diagram's lanes (one horizontal line for each node) from top to bottom. Each side of a
- * network partition is kept together, so that a single line can show the partition, and the side
- * with the violation comes last. Among equally good orders, one with the clients below the servers
- * wins.
+ * Orders a diagram's lanes (one horizontal line for each node) from top to bottom. For a lecture or
+ * a what-if, each side of a network partition is kept together, so that a single line can show the
+ * partition, and the side with the violation comes last. Among equally good orders, one with the
+ * clients below the servers wins.
  *
  * @param ranks each lane's position, from 0; a lane without an entry keeps its index
  * @param hosts for each lane, the lane on which it is drawn; empty if no lanes are shared
@@ -20,15 +20,6 @@ public record LaneOrder(List<Integer> ranks, List<Integer> hosts) {
 
   /** The lanes in the order of the trace header. */
   public static final LaneOrder HEADER_ORDER = new LaneOrder(List.of(), List.of());
-
-  /** The order of the trace header, with one lane for each replica group. */
-  public static LaneOrder ofGroups(Timeline run) {
-    return new LaneOrder(
-        List.of(),
-        IntStream.range(0, run.laneNames().size())
-            .mapToObj(lane -> GroupLanes.laneOf(lane, run))
-            .toList());
-  }
 
   /** The lane on which a node is drawn. */
   public int host(int lane) {

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -19,6 +18,7 @@ import paxoslab.visualizer.drawing.layout.BallotAxis;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.drawing.layout.Layer;
+import paxoslab.visualizer.drawing.layout.PageRows;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
@@ -237,7 +237,8 @@ final class BallotPages implements Pages {
     int revealed = index >= chapter.indexBefore(steps.size()) ? run.size() : index;
     return new Content.Replay(
         axes.get(List.of(placed, shown), () -> layOut(placed, gaps, shown)),
-        Set.copyOf(run.peerLanes()),
+        new PageRows(run.peerLanes(), /* sharingClients= */ List.of(), /* hasGroupLanes= */ false),
+        /* log= */ null,
         firstEvent,
         gaps.stream().filter(gap -> gap.after() <= revealed).toList(),
         new Layer(

@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.layout.Layer;
@@ -154,14 +153,5 @@ final class GroupReplay {
       }
     }
     actions.sort(Comparator.comparingInt(Action::index));
-  }
-
-  /** A page's lanes: one for each group, unless it draws something that happens within a group. */
-  static Set<Integer> lanes(Set<Integer> nodes, Layer drawn, Timeline run) {
-    if (!GroupLanes.areUsed(run)
-        || drawn.events().stream().anyMatch(index -> GroupLanes.isInternal(index, run))) {
-      return nodes;
-    }
-    return nodes.stream().map(node -> GroupLanes.laneOf(node, run)).collect(Collectors.toSet());
   }
 }

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Memo;
@@ -42,10 +43,11 @@ import paxoslab.visualizer.playback.state.Operations;
  * event.
  */
 final class ReplaySteps implements Steps {
-  /**
-   * The number of captions that are measured to size the header. Later ones are usually similar.
-   */
+  /** The number of captions that are measured to size the header. */
   private static final int MAX_MEASURED_CAPTIONS = 20;
+
+  /** Stands for the captions that aren't measured, which take up to two lines on a slide. */
+  private static final Slide LONG_CAPTION = Slide.of("word ".repeat(26).strip());
 
   private final Timeline run;
   private final List<ActionGroup> groups = new ArrayList<>();
@@ -140,9 +142,13 @@ final class ReplaySteps implements Steps {
     }
     Content.Reveal diagram = story.diagram(story.lastRevealed(position), group.layer());
     String caption = new StepCaptions(run).caption(group, index(number - 1), diagram);
+    // The verdict lists the whole proof. Here, that would leave the lanes half of the slide.
     List<ProofPoint> evidence =
-        groups.subList(0, position + 1).stream()
-            .flatMap(earlier -> earlier.evidence().stream())
+        groups.subList(0, position + 1).reversed().stream()
+            .map(ActionGroup::evidence)
+            .filter(points -> !points.isEmpty())
+            .limit(1)
+            .flatMap(List::stream)
             .map(this::withoutHindsight)
             .toList();
     Slide text =
@@ -280,7 +286,9 @@ final class ReplaySteps implements Steps {
 
   @Override
   public List<Slide> tallestTexts() {
-    int last = story == null ? Math.min(groups.size(), MAX_MEASURED_CAPTIONS) : endOfGroups();
-    return IntStream.rangeClosed(0, last).mapToObj(number -> get(number).text()).toList();
+    int count = story == null ? Math.min(endOfGroups(), MAX_MEASURED_CAPTIONS) : endOfGroups();
+    Stream<Slide> measured = IntStream.range(0, count).mapToObj(number -> get(number).text());
+    return Stream.concat(measured, Stream.of(LONG_CAPTION).filter(_ -> count < endOfGroups()))
+        .toList();
   }
 }

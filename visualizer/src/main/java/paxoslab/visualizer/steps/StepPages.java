@@ -13,8 +13,11 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
+import java.util.function.IntPredicate;
 import paxoslab.trace.TraceEvent;
+import paxoslab.util.BinarySearch;
+import paxoslab.visualizer.chapters.EventSpan;
+import paxoslab.visualizer.chapters.RunChapters;
 import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.Content;
@@ -35,14 +38,14 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * events from the previous page's last step to its own, and draws every message that leaves or ends
  * there. Clients' messages that are still in flight come from the left edge, as do those that an
  * action on the page waited for, except a store's requests. A page is laid out as a whole, so each
- * of its steps only adds to the diagram and nothing moves.
+ * of its steps only adds to the diagram and nothing moves. No page has steps of two chapters, and
+ * all pages of a chapter have its {@link ChapterLayout}.
  */
 final class StepPages implements Pages {
-  /** Enough for both phases of a ballot and its decision. */
-  private static final int MAX_STEPS = 10;
+  private static final int MAX_STEPS = 6;
 
-  /** Enough for such a ballot among five peers. */
-  private static final int MAX_ARROWS = 26;
+  /** Enough for two rounds among five servers. With more, a page's first steps would be tiny. */
+  private static final int MAX_ARROWS = 18;
 
   /** A store's arrows are long, and its log takes much of the width. Its symbols count too. */
   private static final int MAX_STORE_MARKS = 14;
@@ -53,14 +56,12 @@ final class StepPages implements Pages {
   /** Parting an action from its cause is as bad as cutting this many messages. */
   private static final int REACTION_COST = 4;
 
-  private static final int MAX_CONSTANT_CLIENTS = 10;
-
   private final Timeline run;
-  private final ReplayPart chapter;
+  private final ReplayPart part;
   private final List<ActionGroup> steps;
   private final AwaitedMessages awaited;
 
-  /** The chapter's messages, by the indexes of both their ends. */
+  /** The part's messages, by the indexes of both their ends. */
   private final NavigableMap<Integer, List<Arrow>> arrowsByEvent = new TreeMap<>();
 
   /** Omitted retries, by the event at which they may raise a promise. */
@@ -69,29 +70,64 @@ final class StepPages implements Pages {
   /** The events that have a symbol. A proposal's may lie pages before the step that tells it. */
   private final NavigableMap<Integer, Integer> symbols = new TreeMap<>();
 
-  /** The numbers of the steps that begin a page. */
-  private final BitSet pageStarts = new BitSet();
+  private final Memo<Integer, ChapterPages> chapters = new Memo<>();
 
   private final Memo<Integer, Layer> pages = new Memo<>();
   private final Memo<List<Object>, Axis> axes = new Memo<>();
 
+  /** The steps from {@code first} to before {@code end}. */
+  private record Page(int first, int end, ChapterLayout layout, ChapterLayout.Subjects subjects) {}
+
+  /** The pages of the steps from {@code first} to before {@code end}, which are made on request. */
+  private final class ChapterPages {
+    private final int first;
+    private final int end;
+    private final ChapterLayout layout;
+    private final NavigableMap<Integer, Page> byFirstStep = new TreeMap<>();
+
+    ChapterPages(int first, int end) {
+      this.first = first;
+      this.end = end;
+      this.layout =
+          new ChapterLayout(
+              run, steps.subList(first, end), part.indexBefore(first) + 1, page(first, end));
+      add(first, ChapterLayout.Subjects.NONE);
+    }
+
+    Page pageOf(int step) {
+      Page last = byFirstStep.lastEntry().getValue();
+      while (last.end <= step && last.end < end) {
+        last = add(last.end, last.subjects);
+      }
+      return byFirstStep.floorEntry(step).getValue();
+    }
+
+    private Page add(int start, ChapterLayout.Subjects previous) {
+      int next = nextPageStart(start, end, after -> layout.fits(start - first, after - first));
+      Page page =
+          new Page(start, next, layout, layout.subjects(start - first, next - first, previous));
+      byFirstStep.put(start, page);
+      return page;
+    }
+  }
+
   /** A message that is drawn only if the gap for it lies on an earlier page. */
   private record Implied(int markedAt, Arrow message) {}
 
-  StepPages(Timeline run, ReplayPart chapter) {
+  StepPages(Timeline run, ReplayPart part) {
     this.run = run;
-    this.chapter = chapter;
-    this.steps = chapter.steps();
+    this.part = part;
+    this.steps = part.steps();
 
-    List<Arrow> awaitable = new ArrayList<>(chapter.drawn().arrows());
-    for (Arrow arrow : chapter.drawn().arrows()) {
+    List<Arrow> awaitable = new ArrayList<>(part.drawn().arrows());
+    for (Arrow arrow : part.drawn().arrows()) {
       for (int index : new int[] {arrow.start(), Math.max(arrow.start(), arrow.end())}) {
         arrowsByEvent.computeIfAbsent(index, _ -> new ArrayList<>(1)).add(arrow);
       }
     }
-    chapter.drawn().points().forEach(point -> symbols.put(point, point));
+    part.drawn().points().forEach(point -> symbols.put(point, point));
     steps.forEach(step -> step.layer().points().forEach(point -> symbols.put(point, point)));
-    for (Attempt attempt : chapter.omitted().values()) {
+    for (Attempt attempt : part.omitted().values()) {
       for (Arrow message : attempt.messages()) {
         if (attempt.kind() == Attempt.Kind.HEARTBEAT) {
           continue;
@@ -108,17 +144,34 @@ final class StepPages implements Pages {
     // A store's old requests would stretch a page over a time whose other events it lacks.
     awaitable.removeIf(message -> run.isPaxos() && message.kind() == Arrow.Kind.REQUEST);
     this.awaited = new AwaitedMessages(run, awaitable);
-    pageStarts.set(0);
   }
 
-  /** Returns the step that begins the next page: of those that fit, the one that cuts the least. */
-  private int nextPageStart(int first) {
+  private Page pageOf(int step) {
+    EventSpan span =
+        RunChapters.of(run).spanAround(step < steps.size() ? steps.get(step).index() : 0);
+    int first = Math.min(step, firstStepFrom(span.first()));
+    return chapters
+        .get(first, () -> new ChapterPages(first, firstStepFrom(span.last() + 1)))
+        .pageOf(step);
+  }
+
+  private int firstStepFrom(int event) {
+    return BinarySearch.firstIndex(steps.size(), step -> steps.get(step).index() >= event);
+  }
+
+  /**
+   * Returns the step that begins the next page: of those that fit, the one that cuts the least.
+   *
+   * @param end the step after the chapter's last
+   * @param hasRows tells whether the page has the rows and columns for the steps before a given one
+   */
+  private int nextPageStart(int first, int end, IntPredicate hasRows) {
     Set<Arrow> arrows = new HashSet<>();
     double load = 0;
     int gaps = 0;
     int best = first + 1;
     double lowestCost = Double.MAX_VALUE;
-    for (int step = first; step < steps.size(); step++) {
+    for (int step = first; step < end; step++) {
       if (step > first) {
         // A fuller page is worth a few cut messages.
         double fullness = Math.max(load, (double) (step - first) / MAX_STEPS);
@@ -133,12 +186,16 @@ final class StepPages implements Pages {
           run.isPaxos()
               ? storeLoad(arrows, during(symbols, first, step + 1))
               : (double) arrows.size() / MAX_ARROWS;
-      gaps += during(chapter.omitted(), step, step + 1).isEmpty() ? 0 : 1;
-      if (step > first && (load > 1 || gaps > MAX_GAPS || step - first >= MAX_STEPS)) {
+      gaps += during(part.omitted(), step, step + 1).isEmpty() ? 0 : 1;
+      if (step > first
+          && (load > 1
+              || gaps > MAX_GAPS
+              || step - first >= MAX_STEPS
+              || !hasRows.test(step + 1))) {
         return best;
       }
     }
-    return steps.size();
+    return end;
   }
 
   /** The symbols of one lane need twice the room, because their labels lie between them. */
@@ -150,7 +207,7 @@ final class StepPages implements Pages {
   }
 
   private long costOfTurningAt(int step, Set<Arrow> earlierArrows) {
-    int last = chapter.indexBefore(step);
+    int last = part.indexBefore(step);
     Action action = steps.get(step).actions().getFirst();
     TraceEvent event = run.event(action.firstEvent());
     boolean beginsRound =
@@ -169,8 +226,8 @@ final class StepPages implements Pages {
 
   /** The values at the events that the steps from {@code first} to before {@code end} cover. */
   private <T> Collection<T> during(NavigableMap<Integer, T> byEvent, int first, int end) {
-    int before = chapter.indexBefore(first);
-    return byEvent.subMap(before, false, Math.max(before, chapter.indexBefore(end)), true).values();
+    int before = part.indexBefore(first);
+    return byEvent.subMap(before, false, Math.max(before, part.indexBefore(end)), true).values();
   }
 
   /** Everything that a page shows at its last step. */
@@ -181,7 +238,7 @@ final class StepPages implements Pages {
     for (ActionGroup step : steps.subList(first, end)) {
       arrows.addAll(step.layer().arrows());
     }
-    int before = chapter.indexBefore(first);
+    int before = part.indexBefore(first);
     run.arrows().crossing(before, before + 1).stream()
         .filter(arrow -> arrow.isOfClient(run) && arrow.start() <= before && before < arrow.end())
         .filter(arrow -> arrowsByEvent.getOrDefault(arrow.start(), List.of()).contains(arrow))
@@ -201,7 +258,7 @@ final class StepPages implements Pages {
 
     if (!run.isPaxos() && !GroupLanes.areUsed(run)) {
       // A candidate's term rises at its timeout, before it has saved that and sends its requests.
-      for (int index = before + 1; index <= chapter.indexBefore(end); index++) {
+      for (int index = before + 1; index <= part.indexBefore(end); index++) {
         if (ServerTable.ofReplication(run).beginsElection(index) && !isOmittedElection(index)) {
           points.add(index);
         }
@@ -210,7 +267,7 @@ final class StepPages implements Pages {
     return new Layer(List.copyOf(arrows), List.copyOf(points));
   }
 
-  /** True if the chapter doesn't draw the requests that a candidate sends after its timeout. */
+  /** True if the replay doesn't draw the requests that a candidate sends after its timeout. */
   private boolean isOmittedElection(int timer) {
     for (int index = timer; index < run.size(); index++) {
       if (run.event(index) instanceof TraceEvent.Send send
@@ -224,13 +281,11 @@ final class StepPages implements Pages {
 
   @Override
   public Content.Replay diagram(int number, int index, Layer wholeStep, int instance) {
-    while (pageStarts.length() <= Math.min(number + 1, steps.size())) {
-      pageStarts.set(nextPageStart(pageStarts.length() - 1));
-    }
-    int first = pageStarts.previousSetBit(number);
-    int end = Math.max(first, pageStarts.nextSetBit(first + 1));
+    Page planned = pageOf(number);
+    int first = planned.first;
+    int end = planned.end;
     Layer page = pages.get(first, () -> page(first, end));
-    int firstEvent = Math.min(index, chapter.indexBefore(first) + 1);
+    int firstEvent = Math.min(index, part.indexBefore(first) + 1);
     Layer current =
         new Layer(
             wholeStep.arrows().stream().filter(arrow -> !arrow.endsBefore(firstEvent)).toList(),
@@ -239,7 +294,7 @@ final class StepPages implements Pages {
     if (run.size() > 0) {
       placed.set(index);
     }
-    List<Gap> gaps = Gap.of(during(chapter.omitted(), first, end), placed);
+    List<Gap> gaps = Gap.of(during(part.omitted(), first, end), placed);
     Layer earlier =
         new Layer(
             page.arrows().stream()
@@ -256,7 +311,8 @@ final class StepPages implements Pages {
         axes.get(
             List.of(placed, gaps),
             () -> PageAxis.layOut(placed, Evidence.of(run).events(), gaps, run)),
-        GroupReplay.lanes(lanes(page.and(current)), page.and(current), run),
+        planned.layout.rows(planned.subjects, page.and(current)),
+        planned.layout.logColumns(planned.subjects),
         firstEvent,
         gaps.stream().filter(gap -> gap.after() <= index).toList(),
         earlier,
@@ -278,23 +334,5 @@ final class StepPages implements Pages {
                 .filter(operation ->
                     !operation.isPending() && operation.result() < run.firstOfStep(last))
                 .isPresent());
-  }
-
-  /** All pages have the same lanes, unless so many clients would leave the servers no room. */
-  private Set<Integer> lanes(Layer page) {
-    Set<Integer> all = run.cached(StepPages.class, this::activeLanes);
-    if (all.size() - run.peerLanes().size() <= MAX_CONSTANT_CLIENTS) {
-      return all;
-    }
-    Set<Integer> lanes = page.lanes(run);
-    lanes.addAll(run.peerLanes());
-    return lanes;
-  }
-
-  /** The servers, and the clients that do anything in the run. */
-  private Set<Integer> activeLanes() {
-    Set<Integer> lanes = new HashSet<>(run.peerLanes());
-    IntStream.range(0, run.size()).map(run::lane).filter(run::isClient).forEach(lanes::add);
-    return lanes;
   }
 }

@@ -5,9 +5,9 @@
  *
  * <p>Imports {@code check.ballots}, {@code debug}, {@code diagnose}, {@code topology}, {@code
  * trace}, {@code visualizer.chapters}, {@code visualizer.drawing.canvas}, {@code
- * visualizer.drawing.layout}, {@code visualizer.overview}, {@code visualizer.playback}, {@code
- * visualizer.playback.ballots}, {@code visualizer.playback.file}, {@code
- * visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
+ * visualizer.drawing.layout}, {@code visualizer.drawing.logs}, {@code visualizer.overview}, {@code
+ * visualizer.playback}, {@code visualizer.playback.ballots}, {@code visualizer.playback.file},
+ * {@code visualizer.playback.narration}, {@code visualizer.playback.protocol}, {@code
  * visualizer.playback.selection}, {@code visualizer.playback.source}, {@code
  * visualizer.playback.state}, {@code wire}.
  *

@@ -123,7 +123,7 @@ class DiagramTest {
   @Test
   void aPeerThatIsBackHasItsDiskIfThereIsSomethingOnIt() throws IOException {
     assertThat(texts(draw(gallery("17-all-crash"), 60)))
-        .containsSequence("p1", "?", "3", "ballot", "first", "disk");
+        .containsSequence("p1", "A", "?", "3", "ballot", "first", "disk");
     TraceBuilder builder = new TraceBuilder("T", "test", 3);
     builder.kill(1);
     int back = builder.restart(1, false);
@@ -359,8 +359,10 @@ class DiagramTest {
   }
 
   @Test
-  void aCutSaysWhoIsAloneAndWhereItHeals() throws IOException {
-    assertThat(texts(draw(gallery("07-partition"), 90))).contains("p0 is cut off");
+  void aPartitionThatHasHealedIsOnlyABand() throws IOException {
+    assertThat(texts(draw(gallery("07-partition"), 90)))
+        .contains("an earlier partition")
+        .doesNotContain("A", "B");
   }
 
   @Test
@@ -380,10 +382,11 @@ class DiagramTest {
             .filter(line -> line.from().x() < line.to().x() && line.from().y() > line.to().y())
             .findFirst()
             .orElseThrow();
-    assertThat(lines)
-        .filteredOn(line -> line.ink() == Theme.DARK.faint(Theme.DARK.text(), 0.12))
+    assertThat(drawing.marks(Mark.Box.class))
+        .filteredOn(
+            box -> box.ink() == Theme.DARK.faint(Theme.DARK.text(), 0.08) && box.height() > 100)
         .isNotEmpty()
-        .allSatisfy(wall -> assertThat(wall.from().x()).isGreaterThan(sign.from().x()));
+        .allSatisfy(shade -> assertThat(shade.x()).isGreaterThan(sign.from().x()));
   }
 
   @Test
@@ -476,7 +479,11 @@ class DiagramTest {
 
   @Test
   void aCutNamesWhoIsCutOff() {
-    assertThat(texts(draw(Samples.brokenPromise(), FINDING))).contains("p0 is cut off");
+    Timeline run = new Timeline(Samples.brokenPromise());
+    int cut = run.cuts().getFirst().start();
+    DrawingOptions frame = DrawingOptions.of(1920, 1080, Theme.DARK);
+    assertThat(texts(new Diagram(run, MEASURE).drawLanes(frame, cut, Content.Run.WHOLE)))
+        .contains("p0 is cut off");
   }
 
   @Test

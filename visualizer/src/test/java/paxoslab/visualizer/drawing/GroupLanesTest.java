@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,8 +56,8 @@ class GroupLanesTest {
       for (Header.Group group : run.trace().header().groups()) {
         assertThat(group.nodes().stream().map(layout.view()::y).distinct()).hasSize(1);
         assertThat(layout.drawing().marks(Mark.Words.class))
-            .extracting(Mark.Words::text)
-            .containsOnlyOnce(group.name());
+            .filteredOn(words -> words.text().equals(group.name()))
+            .hasSize(layout.y(group.nodes().getFirst()).isPresent() ? 1 : 0);
       }
     }
     assertThat(steps.size()).isLessThan(60);
@@ -100,7 +101,11 @@ class GroupLanesTest {
             owned.add(shard);
           }
         }
-        double y = layout.view().y(history.groups().get(group).nodes().getFirst());
+        OptionalDouble lane = layout.y(history.groups().get(group).nodes().getFirst());
+        if (lane.isEmpty()) {
+          continue; // The group doesn't act in this chapter.
+        }
+        double y = lane.getAsDouble();
         Point now = new Point(layout.x(step.shown()) + 4, y - 4);
         boolean hasBar =
             layout.drawing().marks(Mark.Box.class).stream()

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +27,6 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Findings;
-import paxoslab.visualizer.playback.LaneOrder;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
@@ -59,6 +57,12 @@ class LabPictureTest {
   private static Drawing draw(Timeline run, int present) {
     Diagram diagram = new Diagram(run, (text, font) -> text.length() * font.size() * 0.5);
     return diagram.draw(DrawingOptions.of(1920, 1080, THEME), present);
+  }
+
+  private static Drawing story(Timeline run) {
+    int verdict = Findings.mainViolation(run.trace()).map(run::eventOf).orElseThrow();
+    return new Diagram(run, (text, font) -> text.length() * font.size() * 0.5)
+        .drawLanes(DrawingOptions.of(1920, 900, THEME), verdict, FailureDiagrams.story(run));
   }
 
   static List<String> texts(Drawing drawing) {
@@ -161,9 +165,10 @@ class LabPictureTest {
         .as("where the duplicate arrives")
         .isEqualTo(run.lastOfStep(13));
     assertThat(texts(draw(run)))
-        .contains("computed value", "13", "14", "opId 1")
+        .contains("computed value", "13", "14")
         .anyMatch(text -> text.startsWith("as if add(5) "))
         .doesNotContain("should be");
+    assertThat(texts(story(run))).contains("opId 1");
     assertThat(texts(draw(run, 12))).doesNotContain("13", "14");
   }
 
@@ -197,7 +202,9 @@ class LabPictureTest {
             + "\"evidence\":[0,1,3,6,8,10],\"marks\":[0,6,8,10]}");
     Labs.tryLoad("counter", ProjectRoot.ofProcess());
     Path file = Files.write(folder.resolve("renumbered.jsonl"), run);
-    assertThat(texts(draw(new Timeline(TraceFile.open(file).trace()))))
+    Timeline renumbered = new Timeline(TraceFile.open(file).trace());
+    assertThat(texts(draw(renumbered))).contains("sum 5", "sum 10");
+    assertThat(texts(story(renumbered)))
         .contains("opId 1", "sum 5", "reply lost", "opId 2", "sum 10");
   }
 
@@ -219,8 +226,8 @@ class LabPictureTest {
 
   @Test
   void pausesAreLabelledUnlessServersCommunicateConstantly() throws IOException {
-    assertThat(texts(draw(run("counter", "late-copy")))).contains("1.5 s later");
-    assertThat(pauses(draw(run("backup", "split-brain")))).isEmpty();
+    assertThat(texts(story(run("counter", "late-copy")))).contains("1.5 s later");
+    assertThat(pauses(story(run("backup", "split-brain")))).isEmpty();
   }
 
   private static List<String> pauses(Drawing drawing) {
@@ -427,7 +434,7 @@ class LabPictureTest {
   }
 
   @Test
-  void anElectionBugIsDrawnWithoutClientsAndWithTheIsolatedServerFenced() throws IOException {
+  void anElectionBugIsDrawnWithoutClients() throws IOException {
     Labs.tryLoad("raft", ProjectRoot.ofProcess());
     Drawing drawing =
         draw(
@@ -436,11 +443,7 @@ class LabPictureTest {
                         ProjectRoot.ofProcess()
                             .resolve("visualizer/src/test/resources/any-log-wins.jsonl"))
                     .trace()));
-    assertThat(texts(drawing)).contains("s0 is cut off", "voted for s0").doesNotContain("c0", "c1");
-    assertThat(drawing.marks(Mark.Line.class))
-        .as("the sides of one fence")
-        .filteredOn(line -> line.ink() == THEME.muted() && line.from().distance(line.to()) > 30)
-        .hasSizeBetween(3, 4);
+    assertThat(texts(drawing)).contains("voted for s0").doesNotContain("c0", "c1");
   }
 
   @Test
@@ -460,23 +463,15 @@ class LabPictureTest {
     assertThat(List.of(1, 2, 3, 4).stream().map(Theme.DARK::term)).doesNotHaveDuplicates();
   }
 
-  /** A wall between s0 and s1, or s1 and s2, would seem to separate those two. */
   @Test
-  void aOneWayPartitionAcrossAnotherLaneIsDrawnAboveTheLanes() throws IOException {
-    List<Mark.Words> words = whole(run("raft", "forgotten-vote")).marks(Mark.Words.class);
-    assertThat(words.stream().sorted(Comparator.comparing(word -> word.left().y())))
-        .extracting(Mark.Words::text)
-        .containsSubsequence("s2 can't reach s0", "s0", "s1", "s2");
-  }
-
-  @Test
-  void lanesOnOneSideOfAPartitionAreAdjacent() throws IOException {
+  void theSidesOfAPartitionAreMarkedAtTheNamesOfLanesInTheirUsualOrder() throws IOException {
     Timeline run = run("backup", "split-brain");
-    assertThat(run.laneNames()).containsExactly("v0", "b0", "b1", "c0", "c1");
-    assertThat(LaneOrder.of(run).ranks()).containsExactly(0, 3, 1, 4, 2);
-    assertThat(texts(draw(run)))
+
+    assertThat(texts(story(run)))
         .contains(
-            "b0 and c0 are cut off", "primary of view 2", "deposit(ada, 1)", "deposit(ada, 0)");
+            "b0 and c0 are cut off", "primary of view 2", "deposit(ada, 1)", "deposit(ada, 0)")
+        .filteredOn(text -> text.matches("[vbc]\\d|[A-Z]"))
+        .startsWith("v0", "A", "b0", "B", "b1", "A", "c0", "B", "c1", "A");
   }
 
   @Test

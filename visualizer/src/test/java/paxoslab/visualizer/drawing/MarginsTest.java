@@ -205,7 +205,7 @@ class MarginsTest {
   }
 
   @Test
-  void aWallBeginsAtTheTickOfItsTime() {
+  void aPartitionBeginsAtTheTickOfItsTime() {
     TraceBuilder b = new TraceBuilder("T", "test", 2);
     b.after(5_000).partition("0 | 1");
     int start = b.start(0, 0, "x");
@@ -213,11 +213,11 @@ class MarginsTest {
 
     DiagramLayout layout = diagram(new Timeline(b.build())).layOut(FRAME, lost, Content.Run.PROOF);
 
-    assertThat(layout.drawing().marks(Mark.Line.class))
-        .filteredOn(line -> line.ink() == Theme.LIGHT.faint(Theme.LIGHT.text(), 0.12))
-        .singleElement()
-        .matches(
-            wall -> Math.abs(wall.from().x() - layout.x(start)) <= 2 * DiagramSizes.DISC_RADIUS);
+    assertThat(layout.drawing().marks(Mark.Box.class))
+        .filteredOn(
+            box -> box.ink() == Theme.LIGHT.faint(Theme.LIGHT.text(), 0.08) && box.height() > 50)
+        .hasSize(2)
+        .allMatch(shade -> Math.abs(shade.x() - layout.x(start)) <= 2 * DiagramSizes.DISC_RADIUS);
   }
 
   /** The prepare reaches s0 and s2 at one time, and the proof has only the one to s0. */

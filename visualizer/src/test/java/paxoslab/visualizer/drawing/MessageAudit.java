@@ -12,6 +12,7 @@ import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.layout.Viewport;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.wire.LabReply;
@@ -40,11 +41,20 @@ final class MessageAudit {
   Set<String> problems(List<ProofPoint> cards) {
     if (!view.dense() && !view.hasGroupBoxes()) {
       layout.labels().forEach(this::checkLabel);
-      cards.stream().filter(ProofPoint.Numbered.class::isInstance).forEach(this::checkCard);
+      // The proof of a wrong result has no messages at all.
+      if (!layout.routes().isEmpty() || !endsInWrongResult()) {
+        cards.stream().filter(ProofPoint.Numbered.class::isInstance).forEach(this::checkCard);
+      }
       checkCrashes();
       layout.routes().forEach(this::checkStump);
     }
     return problems;
+  }
+
+  private boolean endsInWrongResult() {
+    return Findings.mainViolation(run.trace())
+        .filter(violation -> Findings.blamesResult(violation, run.eventOf(violation), run))
+        .isPresent();
   }
 
   /** A message whose arrival isn't drawn ends just before its receiver, unless a wall is nearer. */

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.stream.IntStream;
 import paxoslab.api.AcceptArgs;
@@ -14,6 +13,8 @@ import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.chapters.RunChapters;
+import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.playback.Origins;
@@ -43,7 +44,8 @@ final class ReplayAudit {
   /** The arrivals of promises, by proposer and prepare. */
   private final Map<List<Object>, List<Integer>> promises = new HashMap<>();
 
-  private final Map<Integer, OptionalDouble> laneHeights = new HashMap<>();
+  /** By chapter or page, the places that its first checked step has. */
+  private final Map<Object, List<Object>> places = new HashMap<>();
 
   ReplayAudit(Timeline run, Steps steps, StepPictureAudit pictures) {
     this.run = run;
@@ -130,12 +132,35 @@ final class ReplayAudit {
           checkAwaitedReplies(route.arrow().start());
         }
       }
-      // With so many clients, a page has lanes only for those that are active on it.
-      boolean hasManyClients = run.laneNames().size() - run.peerLanes().size() > 10;
-      for (int lane = 0; lane < run.laneNames().size(); lane++) {
+      checkNothingJumps();
+    }
+
+    /** Servers and rows stay for a chapter. Clients and the log's columns stay for a page. */
+    private void checkNothingJumps() {
+      Object chapter = RunChapters.of(run).spanAround(step.index());
+      List<Object> servers =
+          List.of(
+              layout.left(), layout.laneHeight(), run.peerLanes().stream().map(layout::y).toList());
+      require(
+          servers.equals(places.computeIfAbsent(chapter, _ -> servers)),
+          "lane moves",
+          step.index());
+      List<Mark.Words> headers =
+          layout.drawing().marks(Mark.Words.class).stream()
+              .filter(words ->
+                  words.left().x() < layout.left()
+                      && words.left().y() < layout.view().area().bottom())
+              .filter(words -> words.text().matches("(#|instance |index |slot )\\d+"))
+              .toList();
+      List<Object> ofPage = List.of(layout.view().lanes(), headers);
+      require(
+          ofPage.equals(places.computeIfAbsent(List.of(chapter, page.firstEvent()), _ -> ofPage)),
+          "client or log moves",
+          step.index());
+      for (int lane : page.current().lanes(run)) {
         require(
-            hasManyClients || layout.y(lane).equals(laneHeights.computeIfAbsent(lane, layout::y)),
-            "lane moves",
+            layout.y(lane).isPresent() && !layout.view().isSharedRow(lane),
+            "no own row",
             step.index());
       }
     }
@@ -154,7 +179,7 @@ final class ReplayAudit {
         return !(event instanceof TraceEvent.PeerCall)
             && trace.request(event).map(send -> Messages.isOfStore(send.msg())).orElse(true);
       }
-      return !page.hasGroupLanes() || !isWithinGroup(event);
+      return !page.rows().hasGroupLanes() || !isWithinGroup(event);
     }
 
     private boolean isWithinGroup(TraceEvent event) {

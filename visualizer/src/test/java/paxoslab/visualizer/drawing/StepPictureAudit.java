@@ -60,9 +60,9 @@ final class StepPictureAudit {
 
     DiagramLayout previous = null;
     List<Labels.Written> finalLabels =
-        steps.isEmpty() ? List.of() : check(steps.getLast()).labels();
+        steps.isEmpty() ? List.of() : checkAmongSteps(steps.getLast()).labels();
     for (Step step : steps) {
-      DiagramLayout layout = check(step);
+      DiagramLayout layout = checkAmongSteps(step);
       if (previous != null) {
         checkOnlyAdds(step, previous, layout);
         // A label that has no room in the final diagram appears only during its own step.
@@ -96,6 +96,18 @@ final class StepPictureAudit {
             (!other.text().equals(label.text())
                     || other.meant().distance(label.meant()) > 3 * LABEL_GAP)
                 && other.box().grown(LABEL_GAP).overlaps(label.box()));
+  }
+
+  /**
+   * Checks a step. For a verdict, it returns the diagram that the steps before it have revealed.
+   */
+  private DiagramLayout checkAmongSteps(Step step) {
+    DiagramLayout layout = check(step);
+    return step.diagram().equals(Content.Run.PROOF)
+        ? check(
+            new Step(
+                step.index(), step.shown(), step.events(), step.text(), FailureDiagrams.story(run)))
+        : layout;
   }
 
   /** Checks one step by itself, and returns its diagram. */

@@ -199,7 +199,15 @@ class StorePictureTest {
   void anOperationThatTookEffectTwiceIsTiedToBothInstances() {
     Timeline run = new Timeline(StoreSample.twice());
     Drawing drawing = draw(run, run.size() - 1);
-    assertThat(texts(drawing)).contains("c0 should have read this", "opId 1", "opId 2");
+    assertThat(texts(drawing)).contains("c0 should have read this");
+    assertThat(
+            texts(
+                new Diagram(run, MEASURE)
+                    .drawLanes(
+                        new DrawingOptions(1400, 700, THEME, 1),
+                        run.size() - 1,
+                        FailureDiagrams.story(run))))
+        .contains("opId 1", "opId 2");
     assertThat(drawing.marks(Mark.Line.class))
         .filteredOn(line -> line.ink() == THEME.violation())
         .filteredOn(line -> line.from().x() == line.to().x() && line.to().y() < line.from().y())

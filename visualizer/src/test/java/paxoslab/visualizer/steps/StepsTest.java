@@ -112,8 +112,11 @@ class StepsTest {
     List<Step> story = list(Steps.of(run, LectureStops.NONE, new RunSources(files, false, false)));
 
     assertThat(story).map(step -> run.column(step.index())).isSorted();
-    assertThat(story.get(story.size() - 3).text().boxes())
-        .isEqualTo(ProofPoint.listFor(violation, run));
+    assertThat(
+            story.subList(0, story.size() - 2).stream()
+                .flatMap(step -> step.text().boxes().stream())
+                .distinct())
+        .containsExactlyElementsOf(ProofPoint.listFor(violation, run));
     assertThat(story.get(story.size() - 2).text().violation()).isEqualTo(violation);
     assertThat(story.getLast().code().rows())
         .anyMatch(row -> row.marked() && row.number() == line.line());

@@ -41,6 +41,11 @@ public record Axis(
   /** The room for the label of a run's initial call. */
   private static final double LEADING_WIDTH = 1;
 
+  /** A copy without breaks in the lanes. */
+  public Axis withoutPauses() {
+    return new Axis(timeline, middles, length, List.of(), boxes);
+  }
+
   /** A copy with free columns after the last one. */
   public Axis withLength(double newEnd) {
     return new Axis(timeline, middles, newEnd, pauses, boxes);

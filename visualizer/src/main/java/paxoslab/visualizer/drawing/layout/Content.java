@@ -12,6 +12,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.selection.EventSelection;
+import paxoslab.visualizer.playback.selection.VerdictEvents;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
@@ -47,6 +48,11 @@ public sealed interface Content {
     return false;
   }
 
+  /** True for the proof of a wrong result, which has the operations and no messages. */
+  default boolean isOfResults() {
+    return false;
+  }
+
   /** A run's events that have an effect. Those after the current one are faint. */
   enum Run implements Content {
     WHOLE,
@@ -58,8 +64,21 @@ public sealed interface Content {
     PROOF
   }
 
-  /** Some events, drawn as in a {@link Run}. */
-  record Excerpt(BitSet events) implements Content {}
+  /**
+   * Some events, drawn as in a {@link Run}.
+   *
+   * @param verdict the proof of a violation, if the excerpt is that; otherwise null
+   */
+  record Excerpt(BitSet events, @Nullable VerdictEvents verdict) implements Content {
+    public Excerpt(BitSet events) {
+      this(events, /* verdict= */ null);
+    }
+
+    @Override
+    public boolean isOfResults() {
+      return verdict != null && verdict.isOfResults();
+    }
+  }
 
   /**
    * A lecture up to one of its notes. All its events keep their places from note to note.
@@ -124,7 +143,7 @@ public sealed interface Content {
   }
 
   /**
-   * A step of a failing run. It shows the diagram of the violation with the later events hidden.
+   * A step of a failing run. It shows what leads to the violation, with the later events hidden.
    *
    * @param verdict the event at which that diagram is complete
    * @param last the last event that is revealed; -1 for none
@@ -137,13 +156,15 @@ public sealed interface Content {
    * screen, and each is drawn over the earlier steps of its page.
    *
    * @param axis the places of all events of the page
-   * @param lanes the lanes of the replay
+   * @param rows the nodes that have a lane
+   * @param log the columns of the logs; null on a page of ballots, which shows its own instance
    * @param firstEvent a message that left before this event comes from the edge
    * @param numbers by event, its number in the violation's proof
    */
   record Replay(
       Axis axis,
-      Set<Integer> lanes,
+      PageRows rows,
+      @Nullable LogColumns log,
       int firstEvent,
       List<Gap> gaps,
       Layer earlier,
@@ -154,11 +175,6 @@ public sealed interface Content {
     @Override
     public BitSet events() {
       return earlier.and(current).eventsFrom(firstEvent);
-    }
-
-    /** True if each replica group has one lane, instead of one for each of its servers. */
-    public boolean hasGroupLanes() {
-      return axis.timeline().hasGroups() && !lanes.containsAll(axis.timeline().peerLanes());
     }
   }
 

@@ -20,10 +20,14 @@ public record ShardBars(
 
   private static final double INDENT = 14;
 
-  public void draw(int present, IntToDoubleFunction eventX, IntToDoubleFunction laneY) {
+  public void draw(int present, IntToDoubleFunction eventX, Viewport view) {
     double height = Math.min(sketch.px(20), 0.4 * laneHeight);
     for (int group = 0; group < shards.groups().size(); group++) {
-      double top = laneY.applyAsDouble(shards.groups().get(group).nodes().getFirst()) - height;
+      int lane = shards.groups().get(group).nodes().getFirst();
+      if (view.isFolded(lane)) {
+        continue;
+      }
+      double top = view.y(lane) - height;
       for (ShardHistory.Holding holding : shards.holdings(group)) {
         double left = holding.start() == 0 ? area.x() : eventX.applyAsDouble(holding.start());
         double right =

@@ -155,14 +155,28 @@ public record Viewport(
     return with(folded, LaneOrder.HEADER_ORDER, layout);
   }
 
+  /** The same with one lane below all others, which are in the order of the trace's header. */
+  public Viewport withLast(int last) {
+    int count = timeline().laneNames().size();
+    List<Integer> ranks =
+        IntStream.range(0, count)
+            .map(lane -> lane == last ? count - 1 : lane > last ? lane - 1 : lane)
+            .boxed()
+            .toList();
+    return with(folded, new LaneOrder(ranks, /* hosts= */ List.of()), layout);
+  }
+
   /** The same with all clients, and groups in place of their servers. */
   public Viewport grouped(GroupRows groups) {
     return with(new BitSet(), order, groups);
   }
 
-  /** The same with each group's servers on the lane of its first. The others must be left out. */
-  public Viewport withGroupLanes() {
-    return with(folded, LaneOrder.ofGroups(timeline()), layout);
+  /** The same with only the rows of a page of steps. */
+  public Viewport withRows(PageRows rows) {
+    BitSet absent = new BitSet();
+    absent.set(0, timeline().laneNames().size());
+    rows.lanes().forEach(absent::clear);
+    return with(absent, rows.order(timeline()), rows);
   }
 
   /** True if each replica group is a box with its shards, instead of a lane for each server. */
@@ -171,7 +185,17 @@ public record Viewport(
   }
 
   public boolean hasGroupLanes() {
-    return !order.hosts().isEmpty();
+    return layout instanceof PageRows rows && rows.hasGroupLanes();
+  }
+
+  /** True for a client that is drawn on one row with others. */
+  public boolean isSharedRow(int lane) {
+    return layout instanceof PageRows rows && rows.sharingClients().contains(lane);
+  }
+
+  /** The name before a lane's row. */
+  public String rowName(int lane) {
+    return isSharedRow(lane) ? "clients" : name(lane);
   }
 
   /** True if a lane stands for all servers of a group. */

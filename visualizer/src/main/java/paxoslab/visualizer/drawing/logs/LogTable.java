@@ -15,6 +15,7 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
+import paxoslab.visualizer.drawing.layout.LogColumns;
 import paxoslab.visualizer.playback.protocol.NodeState.Cell;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
@@ -85,6 +86,32 @@ public final class LogTable {
       }
     }
     return new LogTable(cells, index, choose(named, length, 1), length, row);
+  }
+
+  /**
+   * Lays out the logs for all steps of a page alike. Only if the row is too narrow for the page's
+   * positions, or a single event is about another one, do the columns follow what is named.
+   *
+   * @param named the positions of the current step or event, the most important first
+   */
+  public static LogTable ofPage(
+      LogCells cells, int index, LogColumns page, List<Integer> named, Box row) {
+    double room = row.width() + 0.5;
+    double narrow = cells.narrowColumnWidth(row.height());
+    int longest = Math.max(page.positions().size(), Protocol.of(cells.run).longestLog());
+    double besideGaps = room - cells.sketch.px(2 * GAP_WIDTH);
+    int count =
+        longest * narrow <= room
+            ? Math.max(1, longest)
+            : Math.max(
+                (int) (besideGaps / cells.columnWidth(row.height())),
+                Math.clamp(
+                    (int) (besideGaps / (MIN_SHRINK * narrow)), 1, LogColumns.MAX_POSITIONS));
+    NavigableSet<Integer> shown = choose(page.positions(), /* length= */ 0, count);
+    if (!named.isEmpty() && named.stream().noneMatch(shown::contains)) {
+      shown = choose(named, /* length= */ 0, count);
+    }
+    return new LogTable(cells, index, shown, Math.max(page.length(), shown.last() + 1), row);
   }
 
   /** The table of a diagram that is about one position alone, so that it marks no others. */
@@ -196,7 +223,8 @@ public final class LogTable {
             + reserved
             + sketch.px(reserved > 0 ? 4 : 10)
         > cellWidth) {
-      name = "#";
+      boolean fitsSign = sketch.width("#" + (columns.lastKey() + first), font) < cellWidth;
+      name = fitsSign ? "#" : "";
     }
     String text = cells.terms.positionName().isEmpty() ? "value" : name + (position + first);
     Point centre = new Point(leftOf(position) + (cellWidth - reserved) / 2, y);

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -33,8 +34,7 @@ public final class NamedPositions {
       Timeline run, int index, Content content, @Nullable Finding violation) {
     List<Integer> positions = new ArrayList<>();
     if (content instanceof Content.Stepwise step) {
-      positions.add(step.instance());
-      positions.addAll(ofEvents(run, index, step.current().events().stream().boxed().toList()));
+      positions.addAll(ofStep(run, index, step.instance(), step.current()));
     }
     if (violation != null) {
       List<Integer> proof = new ArrayList<>(Evidence.of(violation, run).events());
@@ -54,6 +54,19 @@ public final class NamedPositions {
       firstUndecidedSlot(run, index).ifPresent(positions::add);
     }
     return positions.stream().filter(position -> position >= 0).distinct().toList();
+  }
+
+  /**
+   * The positions that a step draws, the most important first.
+   *
+   * @param instance the Paxos instance that the step is about, or -1
+   */
+  public static List<Integer> ofStep(Timeline run, int index, int instance, Layer step) {
+    List<Integer> drawn = ofEvents(run, index, step.events().stream().boxed().toList());
+    return Stream.concat(Stream.of(instance), drawn.stream())
+        .filter(position -> position >= 0)
+        .distinct()
+        .toList();
   }
 
   /** The positions that events concern, as far as that is known after the event {@code index}. */

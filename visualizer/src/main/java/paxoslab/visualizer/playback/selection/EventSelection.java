@@ -102,7 +102,7 @@ public final class EventSelection {
     return (BitSet) wholeRun.clone();
   }
 
-  /** The events in the diagram of a violation. */
+  /** The events that the steps to a violation draw. */
   public BitSet forViolation(Finding finding) {
     if (fixedEvents.isPresent()) {
       return forWholeRun();
@@ -116,6 +116,16 @@ public final class EventSelection {
                 new ViolationDiagramEvents(finding, timeline)
                     .select(proofCandidates(finding, evidence)));
     return (BitSet) events.clone();
+  }
+
+  /** Those of them without which the violation's messages wouldn't prove it. */
+  BitSet forProofOf(Finding finding) {
+    BitSet events = forViolation(finding);
+    if (fixedEvents.isEmpty()) {
+      List<BitSet> candidates = proofCandidates(finding, Evidence.of(finding, timeline));
+      events.and(new ViolationDiagramEvents(finding, timeline).selectProof(candidates));
+    }
+    return events;
   }
 
   /** The evidence with its causes, in versions from the fullest to the shortest. */
@@ -168,7 +178,11 @@ public final class EventSelection {
     BitSet steps = proofSteps().orElse(null);
     return steps != null
         && (steps.equals(events)
-            || forViolation(Findings.mainViolation(timeline.trace()).orElseThrow()).equals(events));
+            || Findings.mainViolation(timeline.trace())
+                .filter(violation ->
+                    forViolation(violation).equals(events)
+                        || VerdictEvents.of(violation, timeline).events().equals(events))
+                .isPresent());
   }
 
   /** The given events with their requests and replies. */
@@ -187,8 +201,8 @@ public final class EventSelection {
 
   /**
    * The servers that need no lane in a diagram of these events. For a step-by-step proof, these are
-   * the bystanders without events. Otherwise they are the replica groups that the events don't
-   * involve.
+   * the bystanders without events. Otherwise they are the replica groups or, in a store, the
+   * servers that the events don't involve.
    */
   public List<Integer> idleServers(BitSet events) {
     if (Protocol.of(timeline).drawsVoteBoxes()) {
@@ -203,6 +217,11 @@ public final class EventSelection {
     timeline.arrows().stream()
         .filter(arrow -> events.get(arrow.start()))
         .forEach(arrow -> busy.add(arrow.to()));
+    if (timeline.isPaxos()) {
+      List<Integer> idle =
+          timeline.peerLanes().stream().filter(lane -> !busy.contains(lane)).toList();
+      return idle.equals(timeline.peerLanes()) ? List.of() : idle;
+    }
     List<Header.Group> groups = timeline.trace().header().groups();
     List<List<Integer>> idleGroups =
         groups.stream()

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.api.PrepareArgs;
+import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -16,6 +18,7 @@ import paxoslab.visualizer.playback.MissedDeadline;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -80,6 +83,35 @@ final class ViolationDiagramEvents {
     return events;
   }
 
+  /**
+   * Completes the shortest candidate, without other ballots and network faults. A stall keeps its
+   * context, because it is proved by what has happened instead of progress.
+   */
+  BitSet selectProof(List<BitSet> candidates) {
+    if (violation.kind() == Finding.Kind.PROGRESS) {
+      return select(candidates);
+    }
+    BitSet events = essentials(candidates.getLast());
+    addReasonsOfRejections(events);
+    finish(events, candidates.getLast());
+    events.andNot(
+        run.where(event -> ActiveFaults.isNetworkEvent(event) && !evidence.contains(event.id())));
+    return events;
+  }
+
+  /** Without the promise that causes it, a rejection would seem to be a bug. */
+  private void addReasonsOfRejections(BitSet events) {
+    Votes votes = Votes.of(run);
+    events.stream()
+        .boxed()
+        .flatMap(index -> Stream.ofNullable(votes.shownBy(index)))
+        .filter(vote -> !vote.granted())
+        .flatMap(
+            vote -> votes.grantsInForce(vote.instance(), vote.acceptor(), vote.place()).stream())
+        .toList()
+        .forEach(grant -> events.set(grant.place()));
+  }
+
   /** A Paxos peer's own vote lines up with those of the others. */
   private boolean needsColumn(int index) {
     return !Protocol.of(run).drawsVoteBoxes()
@@ -87,6 +119,14 @@ final class ViolationDiagramEvents {
   }
 
   private BitSet complete(BitSet candidate) {
+    BitSet events = essentials(candidate);
+    addProposals(events);
+    finish(events, candidate);
+    return events;
+  }
+
+  /** The candidate's events in the violation's instances, with the messages that they rely on. */
+  private BitSet essentials(BitSet candidate) {
     BitSet events = candidate.get(0, end + 1);
     removeOtherInstances(events);
     addMajorities(events);
@@ -102,7 +142,11 @@ final class ViolationDiagramEvents {
     ProofEvents.withRequests(events, run);
     new ProofRetries(run).removeMiddles(events, evidence);
     addTimedOutRequests(events);
-    addProposals(events);
+    return events;
+  }
+
+  /** Removes the own votes that go without saying, and adds the violating event and the faults. */
+  private void finish(BitSet events, BitSet candidate) {
     if (!Protocol.of(run).drawsVoteBoxes()) {
       removeOwnVotes(events);
     }
@@ -111,7 +155,6 @@ final class ViolationDiagramEvents {
     }
     addNetworkFaults(events);
     addEarlierCrashes(events, candidate.nextSetBit(0));
-    return events;
   }
 
   /** A candidate has its own crashes, but the added context may begin before its first event. */

@@ -65,7 +65,7 @@ public final class DiagramScale {
     }
     int rows = run.peerLanes().size() + (run.hasClients() ? CLIENT_ROWS + OBJECT_EXTRA_ROWS : 0);
     if (content instanceof Content.Replay page) {
-      rows = page.lanes().size();
+      rows = page.rows().lanes().size();
     }
     return Math.clamp(height / (STEP_MARGINS + TIGHT_LANE_HEIGHT * rows), MIN_SCALE, 1);
   }
@@ -84,8 +84,8 @@ public final class DiagramScale {
           : Math.max(MIN_WHAT_IF_HEIGHT, WHAT_IF_LANE_HEIGHT * servers);
     }
     int rows = servers + (run.hasClients() ? CLIENT_ROWS : 0);
-    if (content instanceof Content.Replay page && page.hasGroupLanes()) {
-      rows = page.lanes().size();
+    if (content instanceof Content.Replay page) {
+      rows = page.rows().lanes().size();
     }
     return STEP_MARGINS + STEP_LANE_HEIGHT * rows;
   }

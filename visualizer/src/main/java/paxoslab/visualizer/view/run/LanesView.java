@@ -27,7 +27,7 @@ import paxoslab.visualizer.drawing.panes.CodeDrawing;
 import paxoslab.visualizer.overview.RunOverview;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
-import paxoslab.visualizer.playback.selection.EventSelection;
+import paxoslab.visualizer.playback.selection.VerdictEvents;
 import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.StepCursor;
@@ -323,8 +323,7 @@ public final class LanesView extends CanvasView {
     Timeline timeline = run.timeline();
     return Evidence.violationToShow(timeline, index)
         .filter(violation ->
-            violation.at() == index
-                || EventSelection.of(timeline).forViolation(violation).get(index))
+            violation.at() == index || VerdictEvents.of(violation, timeline).events().get(index))
         .isPresent();
   }
 

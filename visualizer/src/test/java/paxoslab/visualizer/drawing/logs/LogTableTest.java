@@ -93,10 +93,13 @@ class LogTableTest {
     open(SAVED + "logs/M01-1.jsonl.gz");
     Drawing verdict = draw(view, steps.get(steps.size() - 1));
 
-    assertThat(column(verdict, 0)).containsSequence("k += (3.0)", "c3 op 1");
-    assertThat(column(verdict, 41)).containsSequence("k += (3.0)", "c3 op 1");
+    assertThat(column(verdict, 0)).contains("k += (3.0)");
+    assertThat(column(verdict, 41)).contains("k += (3.0)");
     assertThat(column(verdict, 51)).containsSequence("get k", "c0 op 11");
-    assertThat(texts(verdict)).filteredOn("…"::equals).as("two gaps in three rows").hasSize(6);
+    assertThat(texts(verdict))
+        .filteredOn("…"::equals)
+        .as("two gaps in each row")
+        .hasSize(view == View.LANES ? 2 : 6);
   }
 
   @ParameterizedTest
@@ -150,10 +153,11 @@ class LogTableTest {
   }
 
   @Test
-  void aProofCountsItsOmittedMessagesOnceAndNumbersItsDecisions() throws IOException {
+  void theStepsToAViolationCountTheirOmittedMessagesOnceAndNumberTheirDecisions()
+      throws IOException {
     open(SAVED + "logs/M01-1.jsonl.gz");
-    Step verdict = steps.get(steps.size() - 1);
-    var layout = new Diagram(run, MEASURE).layOut(SLIDE, verdict.shown(), verdict.diagram());
+    Step last = steps.get(steps.size() - 2);
+    var layout = new Diagram(run, MEASURE).layOut(SLIDE, last.shown(), last.diagram());
 
     assertThat(texts(layout.drawing()))
         .filteredOn(text -> text.endsWith("omitted"))
