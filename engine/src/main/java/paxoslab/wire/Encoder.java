@@ -47,7 +47,7 @@ public final class Encoder {
   }
 
   /** A value whose type or shape has no encoding. */
-  private static final class UnencodableException extends UnsendableException {
+  private static class UnencodableException extends UnsendableException {
     private final String value;
     private final String remedy;
 
@@ -60,6 +60,24 @@ public final class Encoder {
     @Override
     public String aboutDisk() {
       return value + " can't go to disk" + remedy;
+    }
+  }
+
+  /** An object of a type without an encoding, until a record around it has named its component. */
+  private static final class UnknownTypeException extends UnencodableException {
+    private static final String REMEDY =
+        ": use String, boxed primitives, enums, records, and lists of such";
+
+    private final String type;
+
+    UnknownTypeException(String type) {
+      super("a " + type, REMEDY);
+      this.type = type;
+    }
+
+    UnencodableException in(Record record, String component) {
+      String place = record.getClass().getSimpleName() + "." + component;
+      return new UnencodableException("in %s, a %s".formatted(place, type), REMEDY);
     }
   }
 
@@ -184,8 +202,7 @@ public final class Encoder {
     } else if (object instanceof List<?> list) {
       return sequence(list, nesting, before);
     }
-    throw new UnencodableException(
-        "a " + nameOf(object), ": use String, boxed primitives, enums, records, and lists of such");
+    throw new UnknownTypeException(nameOf(object));
   }
 
   /** The name that a student wrote: the lab makes every HashMap and HashSet a linked one. */
@@ -212,7 +229,12 @@ public final class Encoder {
     Value.Field[] fields = new Value.Field[type.componentNames.length];
     for (int i = 0; i < fields.length; i++) {
       Value was = old == null ? null : old.fields().get(i).value();
-      Value part = encode(type.get(record, i), nesting + 1, was);
+      Value part;
+      try {
+        part = encode(type.get(record, i), nesting + 1, was);
+      } catch (UnknownTypeException e) {
+        throw e.in(record, type.componentNames[i]);
+      }
       same &= part == was;
       fields[i] = new Value.Field(type.componentNames[i], part);
     }

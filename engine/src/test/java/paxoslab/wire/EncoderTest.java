@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class EncoderTest {
@@ -79,5 +80,22 @@ class EncoderTest {
         .isEqualTo(Encoder.MOST_LETTERS);
     assertThatThrownBy(() -> Encoder.encode(List.of(new Entry(1, longest + "x"))))
         .isInstanceOf(Encoder.TooLongException.class);
+  }
+
+  @Test
+  void rejectionNamesTheInnermostComponent() {
+    record Put(String key, List<Optional<String>> values) {}
+    record Batch(int id, List<Put> puts) {}
+    Batch batch = new Batch(1, List.of(new Put("a", List.of(Optional.empty()))));
+
+    assertThatThrownBy(() -> Encoder.proposal(batch))
+        .isInstanceOfSatisfying(
+            Encoder.UnsendableException.class,
+            e ->
+                assertThat(List.of(e.getMessage(), e.aboutDisk()))
+                    .allSatisfy(text ->
+                        assertThat(text)
+                            .contains("Optional", "Put.values")
+                            .doesNotContain("Batch")));
   }
 }

@@ -34,7 +34,9 @@ public record ValueTypes(StudentClasses student) {
     return name.startsWith("java/util/function/")
         || name.equals("java/util/Comparator")
         || name.equals("java/lang/Runnable")
-        || name.equals("java/util/stream/Collector");
+        || name.equals("java/util/stream/Collector")
+        || name.equals("java/util/stream/Gatherer")
+        || name.startsWith("java/util/stream/Gatherer$Integrator");
   }
 
   static boolean isStatic(FieldNode field) {

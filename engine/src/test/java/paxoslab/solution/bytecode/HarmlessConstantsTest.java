@@ -27,6 +27,8 @@ class HarmlessConstantsTest {
         static List<String> L = List.of("a"); static Status P = new Status(Fate.PENDING, null);
         static int[] A = {1, 2}; int f() { return A[0]; }
         static Comparator<String> ORDER = Comparator.comparing(String::length);
+        static final Gatherer<Integer, ?, List<Integer>> PAIRS = Gatherers.<Integer>windowFixed(2).andThen(Gatherers.scan(List::<Integer>of, (a, b) -> b));
+        static final Gatherer<Integer, ?, Integer> SUMS = Gatherer.<Integer, int[], Integer>ofSequential(() -> new int[1], Gatherer.Integrator.ofGreedy((sum, n, out) -> out.push(sum[0] += n)));
         enum E { A("a"); private String label; E(String label) { this.label = label; } }
         enum E { A { int n = 1; }, B { { m = 2; } }; long m; }
         enum E { A(List.of(1)); List<Integer> l; E(List<Integer> l) { this.l = l; } }
