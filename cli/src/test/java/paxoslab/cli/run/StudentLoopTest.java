@@ -213,6 +213,28 @@ class StudentLoopTest {
   }
 
   @Test
+  void anEditChoosesItsPartAndEvenAStoppedRunNamesTheOther() throws IOException {
+    write("{", true);
+    course("\"labs\": [\"A\", \"B\"]");
+    assertThat(run("test --only K01 --seed 1")).isZero();
+    write(SILENT, true);
+
+    assertThat(run("test --fail-fast --seed 1 --lab B")).isEqualTo(ExitStatus.FAILED);
+    assertThat(lab.out()).contains("not run     A, ");
+    assertThat(run("test --fail-fast --seed 1")).isEqualTo(ExitStatus.FAILED);
+    assertThat(lab.out()).contains("A01: ").doesNotContain("not run     ");
+  }
+
+  @Test
+  void aTopicOfSeveralPartsMeansThatOfTheCurrentOne() throws IOException {
+    write("{", true);
+    course("\"labs\": [\"A\", \"B\"]");
+
+    assertThat(run("test --list --only partitions")).isZero();
+    assertThat(lab.out()).contains("N01").doesNotContain("D01");
+  }
+
+  @Test
   void aWildcardSelectsAsItsPrefixDoes() throws IOException {
     write("{", false);
 
