@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -103,12 +104,25 @@ record ChangeCaptions(Timeline run) {
             .collect(
                 Collectors.groupingBy(
                     index -> NodeActions.start(index, run), TreeMap::new, Collectors.toList()));
+    // Beside another kind, the starts that can't change a proposal are only mentioned.
+    List<Integer> idle = new ArrayList<>();
+    if (byKind.size() > 1) {
+      idle.addAll(Objects.requireNonNullElse(byKind.remove(NodeActions.Start.REPEATED), List.of()));
+      idle.addAll(
+          Objects.requireNonNullElse(byKind.remove(NodeActions.Start.ALREADY_LEARNED), List.of()));
+    }
     List<Clause> clauses = new ArrayList<>();
     byKind.forEach((kind, starts) ->
         clauses.add(
             new Clause(
                 StepCaptions.listNames(starts.stream().map(run::lane).toList(), run),
                 describeStarts(kind, starts))));
+    if (!idle.isEmpty()) {
+      String names = StepCaptions.listNames(idle.stream().map(run::lane).toList(), run);
+      String rest = idle.size() == 1 ? "already has a value" : "already have a value";
+      clauses.add(
+          new Clause(names, clauses.isEmpty() ? "are asked to propose, but " + rest : rest));
+    }
     return clauses.size() == 1
         ? clauses.getFirst()
         : Clause.whole(clauses.stream().map(Clause::text).collect(Collectors.joining("; ")));

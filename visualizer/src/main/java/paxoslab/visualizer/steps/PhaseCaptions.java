@@ -324,7 +324,7 @@ final class PhaseCaptions {
           + inBallot()
           + (choices.containsValue(accept) ? "" : " too");
     }
-    String text = label(accept.v()) + " is chosen" + inBallot() + " by " + names(members);
+    String text = label(accept.v()) + " is chosen" + inBallot() + " by " + namesOrAll(members);
     AcceptArgs first = choices.firstEntry().getValue();
     return first.equals(accept) ? text : text + ", although " + label(first.v()) + " already was";
   }
@@ -365,7 +365,7 @@ final class PhaseCaptions {
     Set<Integer> ballots = claim.votes().stream().map(Vote::ballot).collect(Collectors.toSet());
     return "by now %s %s at %s"
         .formatted(
-            names(voters),
+            namesOrAll(voters),
             voters.size() == 1 ? "is" : "are",
             ballots.size() == 1 ? "ballot " + ballots.iterator().next() : "higher ballots");
   }
@@ -375,11 +375,12 @@ final class PhaseCaptions {
   }
 
   private String subject(List<Integer> lanes, String verb) {
+    return namesOrAll(lanes) + " " + verb + (Set.copyOf(lanes).size() == 1 ? "s" : "");
+  }
+
+  private String namesOrAll(List<Integer> lanes) {
     int count = Set.copyOf(lanes).size();
-    if (count > 2 && count == run.peerLanes().size()) {
-      return "all peers " + verb;
-    }
-    return names(lanes) + " " + verb + (count == 1 ? "s" : "");
+    return count > 2 && count == run.peerLanes().size() ? "all peers" : names(lanes);
   }
 
   private String label(@Nullable Object value) {

@@ -1,6 +1,7 @@
 package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
+import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Phase;
@@ -21,6 +23,8 @@ import paxoslab.visualizer.playback.ballots.Tally;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.VoteTally;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
@@ -31,7 +35,11 @@ import paxoslab.wire.Messages;
  */
 record ReplyCaptions(Timeline run) {
   /** The text before and after a list of nodes. Nodes with equal clauses are listed together. */
-  private record Clause(String before, String after) {}
+  private record Clause(String before, String after, boolean namesServers) {
+    Clause(String before, String after) {
+      this(before, after, /* namesServers= */ false);
+    }
+  }
 
   /**
    * Describes an action's replies as they arrive or are lost, because their senders may have
@@ -57,9 +65,51 @@ record ReplyCaptions(Timeline run) {
       }
     }
     Arrow first = action.firstArrow();
-    clauses.forEach(
-        (clause, lanes) -> parts.add(clause.before + listNames(lanes, first, run) + clause.after));
+    clauses.forEach((clause, lanes) ->
+        parts.add(
+            clause.before
+                + (clause.namesServers
+                    ? StepCaptions.listNames(lanes, run)
+                    : listNames(lanes, first, run))
+                + clause.after));
     return String.join("; ", parts);
+  }
+
+  /**
+   * Names replies as the cause of what their receiver does next, as in "With ‘ok’ from s1". Empty
+   * unless all that arrive agree, and are ordinary replies of a lab.
+   */
+  Optional<String> asCause(Action replies, Action outcome) {
+    List<Arrow> heard = replies.layer().arrows().stream().filter(Arrow::isHeard).toList();
+    if (heard.isEmpty()
+        || outcome.kind() == Action.Kind.FAULT
+        || heard.stream()
+            .anyMatch(reply -> reply.rejected() || Messages.isYes(run.carries(reply.start())))
+        || heard.stream().map(reply -> quotedLabel(reply, run)).distinct().count() > 1) {
+      return Optional.empty();
+    }
+    Arrow first = heard.getFirst();
+    String senders = listNames(heard.stream().map(Arrow::from).toList(), first, run);
+    // A reply that completes an operation isn't quoted, because the result follows.
+    return Optional.of(
+        heard.size() == 1 && Operations.isCallOrResult(run.event(outcome.index()))
+            ? "With " + senders + "'s reply"
+            : "With " + quotedLabel(first, run) + " from " + senders);
+  }
+
+  /**
+   * Adds what {@link #asCause} leaves out: the messages that are lost, and a lone reply's delay.
+   */
+  String lossesSuffix(Action replies) {
+    List<Arrow> arrows = replies.layer().arrows();
+    List<Arrow> lost = arrows.stream().filter(arrow -> !arrow.isHeard()).toList();
+    if (lost.isEmpty()) {
+      return arrows.size() == 1 ? delaySuffix(arrows.getFirst()) : "";
+    }
+    return "; "
+        + describeArrivals(
+            new Action(
+                replies.kind(), replies.index(), replies.lane(), new Layer(lost, List.of())));
   }
 
   private String describeDropped(Arrow reply) {
@@ -125,7 +175,8 @@ record ReplyCaptions(Timeline run) {
               .orElse("");
       return arrow.isLost()
           ? new Clause(request + " to ", " " + describeLoss(arrow, run))
-          : new Clause(request + " finds ", " down");
+          // The other servers of its group may be up.
+          : new Clause(request + " finds ", " down", /* namesServers= */ true);
     }
     String requester = receiverName(arrow, run);
     if (arrow.rejected() && arrow.phase() != Phase.OTHER) {
@@ -134,7 +185,28 @@ record ReplyCaptions(Timeline run) {
           " rejected its " + quotedLabel(request(arrow), run) + delaySuffix(arrow));
     }
     return new Clause(
-        requester + " gets " + message + " from ", requestSuffix(arrow) + delaySuffix(arrow));
+        requester + " gets " + message + " from ",
+        requestSuffix(arrow) + leaderSuffix(arrow) + delaySuffix(arrow));
+  }
+
+  /** A client's rejection makes sense only beside who leads. A service has other reasons too. */
+  private String leaderSuffix(Arrow reply) {
+    if (!reply.rejected()
+        || !run.isClient(reply.to())
+        || run.baseLab().isPresent()
+        || run.peerLanes().stream().anyMatch(lane -> run.isScripted(reply.end(), lane))) {
+      return "";
+    }
+    Roles roles = Roles.of(run);
+    List<Integer> leaders =
+        run.peerLanes().stream().filter(lane -> roles.at(reply.end(), lane).leads()).toList();
+    if (leaders.contains(reply.from()) || roles.at(reply.start(), reply.from()).leads()) {
+      return "";
+    }
+    return leaders.stream()
+        .max(Comparator.comparingInt(lane -> roles.at(reply.end(), lane).epoch()))
+        .map(lane -> ", while " + roles.at(reply.end(), lane).describe(run.laneName(lane)))
+        .orElse(ServerTable.of(run).hasElections() ? ", while there is no leader" : "");
   }
 
   /** Names a reply's request if another has followed it, which the reply would seem to answer. */

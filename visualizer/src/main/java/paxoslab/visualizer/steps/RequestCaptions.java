@@ -1,17 +1,20 @@
 package paxoslab.visualizer.steps;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /** Describes the requests that a node sends in one step of a replay, and their losses. */
@@ -42,6 +45,10 @@ record RequestCaptions(Timeline run) {
           .formatted(
               stepBeginsWithCall ? "it" : text, receivers, id.map(op -> " as " + op).orElse(""));
     }
+    Optional<String> shards = movedShards(first);
+    if (shards.isPresent()) {
+      return "sends %s to %s".formatted(shards.get(), receivers);
+    }
     int trigger = Origins.trigger(run, first.start());
     boolean beginsElection = trigger >= 0 && ServerTable.ofReplication(run).beginsElection(trigger);
     return "%ssends %s to %s"
@@ -49,6 +56,20 @@ record RequestCaptions(Timeline run) {
             beginsElection ? "times out and " : "",
             ReplyCaptions.quotedLabel(first, run),
             receivers);
+  }
+
+  /** A handover's own label would name both groups a second time. */
+  private Optional<String> movedShards(Arrow request) {
+    if (!GroupLanes.areUsed(run)) {
+      return Optional.empty();
+    }
+    ShardHistory history = ShardHistory.ofGroups(run);
+    Object message = run.carries(request.start());
+    return history.moves().stream()
+        .filter(move -> move.from() == history.groupOf(request.from()))
+        .filter(move -> Objects.equals(message, run.carries(move.leaves())))
+        .findFirst()
+        .map(move -> history.describe(move.shards()));
   }
 
   private String describeReceivers(List<Arrow> requests) {

@@ -27,7 +27,6 @@ import paxoslab.visualizer.playback.narration.VoteTally;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
-import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
@@ -179,10 +178,28 @@ record StepCaptions(Timeline run) {
         : "; instance %d stayed undecided at %s".formatted(instance, listNames(lanes, run));
   }
 
+  /** If replies let their receiver act, the sentence is about that, and only begins with them. */
   private String joinClauses(ActionGroup step, Content.Stepwise diagram) {
+    List<Action> actions = step.actions();
+    Action first = actions.getFirst();
+    if (first.kind() != Action.Kind.REPLIES || actions.size() == 1) {
+      return joinClauses(actions, step, diagram);
+    }
+    ReplyCaptions replies = new ReplyCaptions(run);
+    return replies
+        .asCause(first, step.last())
+        .map(cause ->
+            cause
+                + ", "
+                + joinClauses(actions.subList(1, actions.size()), step, diagram)
+                + replies.lossesSuffix(first))
+        .orElseGet(() -> joinClauses(actions, step, diagram));
+  }
+
+  private String joinClauses(List<Action> actions, ActionGroup step, Content.Stepwise diagram) {
     StringBuilder text = new StringBuilder();
     String previousSubject = null;
-    for (Action action : step.actions()) {
+    for (Action action : actions) {
       Clause clause = clause(action, step, diagram);
       if (previousSubject != null && previousSubject.equals(clause.subject())) {
         text.append(action.equals(step.last()) ? " and " : ", ").append(clause.rest());
@@ -217,17 +234,7 @@ record StepCaptions(Timeline run) {
     };
   }
 
-  /** A reply that completes an operation isn't quoted, because the result follows. */
   private String describeReplies(Action action, ActionGroup step) {
-    Arrow reply = action.firstArrow();
-    if (action.layer().arrows().size() == 1
-        && reply.isHeard()
-        && !reply.rejected()
-        && Operations.isCallOrResult(run.event(step.last().index()))) {
-      return ReplyCaptions.senderName(reply, run)
-          + "'s reply arrives"
-          + new ReplyCaptions(run).delaySuffix(reply);
-    }
     return new ReplyCaptions(run).describeArrivals(action) + tallySuffix(action, step);
   }
 

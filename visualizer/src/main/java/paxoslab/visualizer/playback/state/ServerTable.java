@@ -306,7 +306,8 @@ public final class ServerTable {
         () -> new ServerActionLabels(timeline, this).votes(index, lane).orElse(""));
   }
 
-  private boolean hasElections() {
+  /** True if the lab declares how its servers ask for votes. */
+  public boolean hasElections() {
     return allColumns().anyMatch(Column::isVote) || Roles.of(timeline).hasCandidates();
   }
 
