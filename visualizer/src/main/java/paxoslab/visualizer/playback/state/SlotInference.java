@@ -21,8 +21,8 @@ import paxoslab.wire.Value;
  * doesn't show a server's memory, so the logs are inferred:
  *
  * <ul>
- *   <li>A server has accepted the proposals that it sends, acknowledges, reports in a promise, or
- *       writes to disk.
+ *   <li>A server has accepted the proposals that it acknowledges, reports in a promise, or writes
+ *       to disk. One that it sends counts only if no server is seen to write proposals.
  *   <li>It knows that a slot is chosen if it sends or receives a message that says so, or if a
  *       majority has accepted its proposal.
  *   <li>It loses the proposals that it deletes from its disk, or that a crash erases.
@@ -51,7 +51,7 @@ final class SlotInference {
   /** The proposals that their proposer has sent to itself, instead of voting without a message. */
   private final Set<Slot> sentToSelf = new HashSet<>();
 
-  private record SentSlot(int sender, Slot slot) {}
+  private record ServerSlot(int server, Slot slot) {}
 
   /** The two fields in a template such as {@code chosen up to {last} in {ballot}}. */
   private record ChosenPrefix(String lastSlotField, String ballotField) {}
@@ -129,9 +129,9 @@ final class SlotInference {
     log.remove(index, lane, (_, entry) -> removed.contains(entry.value()));
     if (disk.op() == TraceEvent.DiskOp.WRITE) {
       // Skip a proposal that the server sends later, because the diagram shows it at that send.
-      Map<SentSlot, Integer> lastSends = timeline.cached(this, this::lastSendIndexes);
+      Map<ServerSlot, Integer> firstSends = timeline.cached(this, this::firstSendIndexes);
       savedProposals(disk.value())
-          .filter(slot -> lastSends.getOrDefault(new SentSlot(lane, slot), -1) < index)
+          .filter(slot -> firstSends.getOrDefault(new ServerSlot(lane, slot), -1) < index)
           .forEach(slot -> acceptIfNewer(index, slot, "saves", log));
     }
   }
@@ -207,25 +207,26 @@ final class SlotInference {
   }
 
   /**
-   * For each pair of a server and a proposal, the index of the last request in which it sends it.
+   * For each pair of a server and a proposal, the index of the first request in which it sends it.
    */
-  private Map<SentSlot, Integer> lastSendIndexes() {
-    Map<SentSlot, Integer> lastSendIndexes = new HashMap<>();
+  private Map<ServerSlot, Integer> firstSendIndexes() {
+    Map<ServerSlot, Integer> firstSendIndexes = new HashMap<>();
     for (int i = 0; i < timeline.size(); i++) {
       if (timeline.event(i) instanceof TraceEvent.Send send) {
         for (Slot slot : slotsIn((Record) send.msg())) {
-          lastSendIndexes.put(new SentSlot(send.from(), slot), i);
+          firstSendIndexes.putIfAbsent(new ServerSlot(send.from(), slot), i);
         }
       }
     }
-    return lastSendIndexes;
+    return firstSendIndexes;
   }
 
   private void onSend(int index, TraceEvent.Send send, SlotLog log) {
     for (Slot slot : slotsIn((Record) send.msg())) {
       // A deposed leader may still retransmit what its own acceptor has replaced.
       if (!slot.chosen()
-          && slot.ballot() >= log.entryInSlot(index, send.from(), slot.number()).epoch()) {
+          && slot.ballot() >= log.entryInSlot(index, send.from(), slot.number()).epoch()
+          && mayHaveAccepted(index, slot)) {
         log.accept(index, send.from(), slot.number(), slot.value(), slot.ballot(), "proposes");
       }
       if (send.to() == send.from()) {
@@ -234,6 +235,25 @@ final class SlotInference {
     }
     listInLabel(index, (Record) send.msg(), "proposes", log);
     learnChosen(index, (Record) send.msg(), log);
+  }
+
+  /** If the servers save their votes in a known form, a sender's own must be on its disk. */
+  private boolean mayHaveAccepted(int send, Slot slot) {
+    Map<ServerSlot, Integer> writes =
+        timeline.cached(List.of(this, TraceEvent.Disk.class), this::firstWriteIndexes);
+    Integer write = writes.get(new ServerSlot(timeline.lane(send), slot));
+    return writes.isEmpty() || (write != null && timeline.time(write) <= timeline.time(send));
+  }
+
+  private Map<ServerSlot, Integer> firstWriteIndexes() {
+    Map<ServerSlot, Integer> writes = new HashMap<>();
+    for (TraceEvent event : timeline.trace().events()) {
+      if (event instanceof TraceEvent.Disk disk && disk.op() == TraceEvent.DiskOp.WRITE) {
+        savedProposals(disk.value())
+            .forEach(slot -> writes.putIfAbsent(new ServerSlot(disk.peer(), slot), disk.id()));
+      }
+    }
+    return writes;
   }
 
   /** Makes the event's label list all of the message's proposals, and not only the new ones. */
