@@ -83,6 +83,10 @@ record ReplyCaptions(Timeline run) {
     List<Arrow> heard = replies.layer().arrows().stream().filter(Arrow::isHeard).toList();
     if (heard.isEmpty()
         || outcome.kind() == Action.Kind.FAULT
+        // Taking the reply to one request for that to another may be the bug.
+        || (run.trace().failure().isPresent()
+            && heard.stream()
+                .anyMatch(reply -> !run.isClient(reply.to()) && !requestSuffix(reply).isEmpty()))
         || heard.stream()
             .anyMatch(reply -> reply.rejected() || Messages.isYes(run.carries(reply.start())))
         || heard.stream().map(reply -> quotedLabel(reply, run)).distinct().count() > 1) {
