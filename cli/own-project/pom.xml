@@ -17,13 +17,6 @@
     <dependency>
       <groupId>paxoslab</groupId>
       <artifactId>cli</artifactId>
-      <exclusions>
-        <!-- Surefire and editors then add the launcher of the project's own JUnit, be it 5 or 6. -->
-        <exclusion>
-          <groupId>org.junit.platform</groupId>
-          <artifactId>junit-platform-launcher</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 

@@ -10,7 +10,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestInstance.Lifecycle;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.opentest4j.AssertionFailedError;
 import paxoslab.bundle.TestSources;
 import paxoslab.cli.JUnitBridge.Outcome;
@@ -24,10 +29,12 @@ import paxoslab.cli.run.TestCommand;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.versions.AttemptDetector;
 import paxoslab.lab.InstalledLab;
+import paxoslab.lab.Labs;
 import paxoslab.report.ScoredBug;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
 import paxoslab.runner.RunOptions;
+import paxoslab.runner.StudentTests;
 import paxoslab.runner.jupiter.LabProperties;
 import paxoslab.runner.jupiter.LessonFilter;
 import paxoslab.solution.SolutionFinder;
@@ -40,6 +47,8 @@ import paxoslab.store.Part;
  * both give the same report. {@link JUnitBridge} turns each of the command's results into a JUnit
  * dynamic test.
  */
+@TestInstance(Lifecycle.PER_CLASS)
+@TestMethodOrder(OrderAnnotation.class)
 final class CourseLessons {
   /** The method whose tests {@link OwnTestsReport} lists. */
   static final String OWN_TESTS = "ownTests";
@@ -53,8 +62,12 @@ final class CourseLessons {
   /** The value of {@code -Dlab.part}, which is empty unless the user names a lab. */
   private final String requestedLab = System.getProperty("lab.part", "").strip();
 
+  /** True if the graded tests have left problems for {@code ./lab why} to explain. */
+  private boolean hasGradedFailures;
+
   /** Runs the graded tests. */
   @TestFactory
+  @Order(1)
   Stream<DynamicNode> lessons() throws IOException {
     String requestedSolution = properties.solution();
     String solution =
@@ -85,16 +98,19 @@ final class CourseLessons {
       throw new AssertionFailedError(outcome.report().strip());
     }
     String reason = substitutedReference ? DefaultSolution.reason() : "";
-    MavenOutput.add(root, Section.GRADE, "\n" + outcome.report() + reason, System.out);
+    hasGradedFailures = outcome.status() != ExitStatus.PASSED;
+    MavenOutput.add(
+        root, Section.ofGrade(!hasGradedFailures), "\n" + outcome.report() + reason, System.out);
     return Stream.empty();
   }
 
   /**
-   * Runs the ungraded tests that the student wrote in {@code lessons/src}: those for the graded lab
-   * and, unless the user named that lab, for the other begun ones. It names the rest. The example
-   * test that comes with the lab is skipped until the student edits it.
+   * Runs the user's ungraded simulated tests: those for the graded lab and, unless the user named
+   * that lab, for the other begun ones. It names the rest. The example test that comes with the lab
+   * is skipped until the student edits it.
    */
   @TestFactory
+  @Order(2)
   Stream<DynamicNode> ownTests() throws IOException {
     if (!selectedIds.isEmpty()) {
       return Stream.empty();
@@ -103,12 +119,13 @@ final class CourseLessons {
     Assignment lab = gradedLab();
     List<String> ids = new ArrayList<>();
     List<String> notRun = new ArrayList<>();
-    for (LessonMethod test : OwnLessons.load(root)) {
-      if (!course.grades(test) && !TestSources.isExample(test.method().getDeclaringClass(), root)) {
-        Assignment ofTest = labOf(test);
-        boolean isGraded = ofTest.sharesSolutionWith(lab);
-        (isGraded || (!namesOneLab() && isBegun(ofTest)) ? ids : notRun).add(test.id());
-      }
+    List<LessonMethod> tests = new ArrayList<>(OwnLessons.ofCourse(root, Labs.courseFile(root)));
+    tests.removeIf(course::grades);
+    tests.addAll(StudentTests.in(root).without(TestSources.untouchedFiles(root)).load());
+    for (LessonMethod test : tests) {
+      Assignment ofTest = labOf(test);
+      boolean isGraded = ofTest.sharesSolutionWith(lab);
+      (isGraded || (!namesOneLab() && isBegun(ofTest)) ? ids : notRun).add(test.id());
     }
     if (!notRun.isEmpty()) {
       String line =
@@ -122,8 +139,11 @@ final class CourseLessons {
     String solution =
         Objects.requireNonNullElseGet(
             properties.solution(), () -> DefaultSolution.choose(lab, root));
-    JUnitBridge run =
-        startTestCommand(solution, List.of("--keep-report", "--only", String.join(",", ids)));
+    List<String> selection = new ArrayList<>(List.of("--only", String.join(",", ids)));
+    if (hasGradedFailures) {
+      selection.add("--keep-report");
+    }
+    JUnitBridge run = startTestCommand(solution, selection);
     return followedBy(run, outcome -> errorOfOwnTests(ids, outcome));
   }
 

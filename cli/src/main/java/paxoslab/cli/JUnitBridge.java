@@ -3,6 +3,9 @@ package paxoslab.cli;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicNode;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.platform.engine.support.descriptor.UriSource;
+import org.junit.platform.launcher.TestIdentifier;
 import org.opentest4j.TestAbortedException;
 import paxoslab.cli.common.RootCommand;
 import paxoslab.cli.common.Surroundings;
@@ -33,10 +38,10 @@ final class JUnitBridge implements RootCommand.ResultListener {
   private static final long PROGRESS_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(5);
 
   /**
-   * A dummy source for the tests. Without it, Surefire would name and sort a test as
-   * "lessons()[100]".
+   * The scheme of a test's source, which holds its id. Without a source, Surefire would name and
+   * sort a test as "lessons()[100]".
    */
-  private static final URI SOURCE = URI.create("lab:test");
+  private static final String SCHEME = "lab";
 
   /** A test that has begun; its outcome is the failure, if there is one. */
   private record Running(LessonMethod test, CompletableFuture<Optional<Throwable>> outcome) {}
@@ -159,11 +164,20 @@ final class JUnitBridge implements RootCommand.ResultListener {
     }
   }
 
+  /** The id of the simulated test behind one of these dynamic tests. */
+  static Optional<String> idOf(TestIdentifier test) {
+    return test.getSource().orElse(null) instanceof UriSource source
+            && SCHEME.equals(source.getUri().getScheme())
+        ? Optional.of(
+            URLDecoder.decode(source.getUri().getRawSchemeSpecificPart(), StandardCharsets.UTF_8))
+        : Optional.empty();
+  }
+
   /** The topic is in the name, because Surefire's XML drops the names of containers. */
   private static DynamicNode toDynamicTest(Running running) {
     return DynamicTest.dynamicTest(
         "%s [%s]".formatted(running.test().displayName(), running.test().topicTitle()),
-        SOURCE,
+        URI.create(SCHEME + ":" + URLEncoder.encode(running.test().id(), StandardCharsets.UTF_8)),
         () -> {
           Optional<Throwable> failure = running.outcome().join();
           if (failure.isPresent()) {

@@ -6,12 +6,14 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.Method;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.StringJoiner;
+import org.junit.jupiter.api.Test;
 import paxoslab.cli.MavenOutput.Section;
 import paxoslab.cli.common.Terminal;
 
@@ -25,50 +27,42 @@ public final class MavenExitReporter {
   private MavenExitReporter() {}
 
   /** The only argument is the project's directory. */
-  public static void main(String[] args) throws IOException, URISyntaxException {
-    MavenVerdict.reset(Path.of(args[0]));
+  public static void main(String[] args) throws IOException {
+    Path root = Path.of(args[0]);
+    MavenVerdict.reset(root);
+    MavenWarnings.requireJUnit(Test.class.getPackage().getImplementationVersion());
     // The Maven daemon doesn't exit after a build, so the hook would not run.
     if (System.getProperties().stringPropertyNames().stream()
         .noneMatch(property -> property.startsWith("mvnd."))) {
-      Runtime.getRuntime().addShutdownHook(new Printer(Path.of(args[0])));
-    }
-  }
-
-  /**
-   * Returns the grader's compile errors, if any. The compiler reads "java.class.path", which lists
-   * Maven's jars in this process, so this replaces it temporarily.
-   */
-  private static String compileLikeGrader(Path root) throws IOException, URISyntaxException {
-    StringJoiner classPath = new StringJoiner(File.pathSeparator);
-    for (URL entry : ((URLClassLoader) MavenExitReporter.class.getClassLoader()).getURLs()) {
-      classPath.add(Path.of(entry.toURI()).toString());
-    }
-    String mavenClassPath = System.setProperty("java.class.path", classPath.toString());
-    try {
-      return MavenWarnings.graderCompileErrors(root);
-    } finally {
-      System.setProperty("java.class.path", mavenClassPath);
+      Runtime.getRuntime().addShutdownHook(new Printer(root));
     }
   }
 
   /** Loads what it needs in its constructor, because our classes can't be loaded as Maven exits. */
-  private static final class Printer extends Thread {
+  static final class Printer extends Thread {
+    private static final String ONLY_OTHERS_FAIL = "\nThe graded tests pass, but others fail.\n";
+
+    private final Path root;
     private final Path ownTests;
     private final Path grade;
+    private final Path fullGrade;
     private final Path ownFailures;
-    private final String compileErrors;
+    private final Path verdict;
     private final String warnings;
     private final Terminal terminal = Terminal.ofProject();
+    private final ClassLoader loader = Printer.class.getClassLoader();
 
-    Printer(Path root) throws IOException, URISyntaxException {
-      compileErrors = compileLikeGrader(root);
+    Printer(Path root) throws IOException {
+      this.root = root;
       warnings = MavenWarnings.ambiguousSelection(System.getProperty("test", ""));
-      ownTests = createEmptyFile(root, Section.OWN_TESTS);
-      grade = createEmptyFile(root, Section.GRADE);
-      ownFailures = createEmptyFile(root, Section.OWN_FAILURES);
+      ownTests = createEmptyFile(Section.OWN_TESTS);
+      grade = createEmptyFile(Section.GRADE);
+      fullGrade = createEmptyFile(Section.FULL_GRADE);
+      ownFailures = createEmptyFile(Section.OWN_FAILURES);
+      verdict = MavenVerdict.failureFile(root);
     }
 
-    private static Path createEmptyFile(Path root, Section section) throws IOException {
+    private Path createEmptyFile(Section section) throws IOException {
       Path file = MavenOutput.file(root, ProcessHandle.current(), section);
       Files.createDirectories(file.getParent());
       return Files.writeString(file, "");
@@ -77,15 +71,45 @@ public final class MavenExitReporter {
     @Override
     public void run() {
       try (OutputStream out = new FileOutputStream(FileDescriptor.out)) {
-        String gradeReport = readAndDelete(grade);
-        String text =
-            warnings
-                + readAndDelete(ownTests)
-                + (gradeReport.isEmpty() ? compileErrors : gradeReport)
-                + readAndDelete(ownFailures);
+        String report = takeReport();
+        String text = warnings + (report.isEmpty() ? compileLikeGrader() : report);
         out.write(terminal.adapt(text).getBytes(terminal.charset()));
       } catch (IOException e) {
         throw new UncheckedIOException(e);
+      }
+    }
+
+    /** Joins the sections, so that their last lines agree with the build's exit status. */
+    String takeReport() throws IOException {
+      String success = readAndDelete(fullGrade);
+      return readAndDelete(ownTests)
+          + (!success.isEmpty() && Files.exists(verdict) ? ONLY_OTHERS_FAIL : success)
+          + readAndDelete(grade)
+          + readAndDelete(ownFailures);
+    }
+
+    /**
+     * Returns the grader's compile errors, if any, for a build that ran no test. Maven has closed
+     * our class loader by now, so this opens another. The compiler reads "java.class.path", which
+     * lists Maven's jars in this process.
+     */
+    private String compileLikeGrader() throws IOException {
+      URL[] entries = ((URLClassLoader) loader).getURLs();
+      try (URLClassLoader fresh = new URLClassLoader(entries, ClassLoader.getSystemClassLoader())) {
+        StringJoiner classPath = new StringJoiner(File.pathSeparator);
+        for (URL entry : entries) {
+          classPath.add(Path.of(entry.toURI()).toString());
+        }
+        System.setProperty("java.class.path", classPath.toString());
+        setContextClassLoader(fresh);
+        Method errors =
+            fresh
+                .loadClass(MavenWarnings.class.getName())
+                .getDeclaredMethod("graderCompileErrors", Path.class);
+        errors.setAccessible(true);
+        return (String) errors.invoke(null, root);
+      } catch (ReflectiveOperationException | URISyntaxException e) {
+        throw new IllegalStateException("the grader's compiler can't be started", e);
       }
     }
 

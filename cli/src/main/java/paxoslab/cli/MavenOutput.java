@@ -18,11 +18,14 @@ final class MavenOutput {
   enum Section {
     OWN_TESTS,
     GRADE,
-    /**
-     * A few lines on failures of the student's own tests, short enough to share the screen with the
-     * grade.
-     */
-    OWN_FAILURES
+    /** A grade without a failed test. A build that fails for another reason doesn't print it. */
+    FULL_GRADE,
+    /** The failures of the student's own tests, which make the build fail. */
+    OWN_FAILURES;
+
+    static Section ofGrade(boolean allPassed) {
+      return allPassed ? FULL_GRADE : GRADE;
+    }
   }
 
   /** Surefire itself sets this. Editors pass on only the properties that the pom lists. */
@@ -43,6 +46,16 @@ final class MavenOutput {
   /** True if Maven will print the report when it ends. An IDE or a Maven daemon won't. */
   static boolean isDeferred(Path root) {
     return findSectionFile(root, Section.GRADE).isPresent();
+  }
+
+  /** True if Maven will print a grade, or the error that prevented it. */
+  static boolean hasGrade(Path root) {
+    return hasText(root, Section.GRADE) || hasText(root, Section.FULL_GRADE);
+  }
+
+  /** True if Maven will print anything in this section. */
+  static boolean hasText(Path root, Section section) {
+    return findSectionFile(root, section).filter(file -> file.toFile().length() > 0).isPresent();
   }
 
   /** Adds text to the report, or prints it now if it can't wait for Maven's end. */

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,12 +23,12 @@ import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.cli.common.GradedBase;
 import paxoslab.cli.common.Terminal;
-import paxoslab.cli.run.EditedTests;
 import paxoslab.cli.run.NextTopic;
 import paxoslab.cli.run.ReplayText;
 import paxoslab.config.ProjectRoot;
 import paxoslab.course.rubric.Base;
 import paxoslab.diagnose.Hints;
+import paxoslab.lab.Labs;
 import paxoslab.report.CodeLines;
 import paxoslab.report.FailedTests;
 import paxoslab.report.Grader;
@@ -47,6 +48,7 @@ import paxoslab.runner.jupiter.LessonListener;
 import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SolutionName;
+import paxoslab.store.Assignment;
 import paxoslab.store.Part;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -80,8 +82,11 @@ public final class MavenReport implements LessonListener {
   /** The ids of the tests that didn't run because they need a file with forbidden code. */
   private final Set<String> rejectedTests = new HashSet<>();
 
+  private final Set<String> quotedLabs = new HashSet<>();
+  private final Map<String, String> textByFileName = new HashMap<>();
+
   private final CourseFile course;
-  private final EditedTests editedTests;
+  private final GradedTests gradedTests;
   private @Nullable Header header;
 
   /** The first file that could not be written. */
@@ -98,8 +103,8 @@ public final class MavenReport implements LessonListener {
 
   MavenReport(PrintStream out) {
     this.out = out;
-    course = Uncheck.apply(CourseFile::ofProject, root);
-    editedTests = Uncheck.apply(EditedTests::in, root);
+    gradedTests = Uncheck.apply(GradedTests::in, root);
+    course = gradedTests.course();
   }
 
   @Override
@@ -107,7 +112,10 @@ public final class MavenReport implements LessonListener {
     return course.grades(lesson)
         ? course.pointsOf(List.of(lesson)).counted().lessons().stream()
             .findFirst()
-            .map(one -> counts(one) ? one : one.with(0, one.seeds(), one.partial(), one.bounds()))
+            .map(one ->
+                gradedTests.contains(one)
+                    ? one
+                    : one.with(0, one.seeds(), one.partial(), one.bounds()))
         : Optional.of(lesson);
   }
 
@@ -118,7 +126,7 @@ public final class MavenReport implements LessonListener {
       results.add(result);
       return;
     }
-    if (results.isEmpty() && counts(result.lesson())) {
+    if (results.isEmpty() && gradedTests.contains(result.lesson())) {
       // An interrupted build must not leave the explanations of an earlier one behind.
       write(WhyFile.in(TraceFolder.of(root))::begin);
     }
@@ -131,7 +139,9 @@ public final class MavenReport implements LessonListener {
     if (!result.passed()) {
       why.put(result.lesson().id(), report(header).steps(result));
     }
-    results.add(Grader.withNewMistake(result, counts(result.lesson()) ? mistakes : ownMistakes));
+    results.add(
+        Grader.withNewMistake(
+            result, gradedTests.contains(result.lesson()) ? mistakes : ownMistakes));
   }
 
   @Override
@@ -152,8 +162,9 @@ public final class MavenReport implements LessonListener {
   }
 
   @Override
-  public boolean gradesStoreOnReference() {
-    return GradedBase.of(Part.B, course, root)
+  public boolean gradesOnReference(LessonMethod test) {
+    Assignment lab = test.lab() == null ? Part.B : Assignment.of(test);
+    return GradedBase.of(lab, course, root)
         .filter(graded -> graded.isHandedOut() && graded.base() == Base.REFERENCE)
         .isPresent();
   }
@@ -198,19 +209,23 @@ public final class MavenReport implements LessonListener {
     Report report = report(played);
     Grading own = grading(played, counted(false));
     Grading graded = grading(played, counted(true));
-    if (graded.results().isEmpty() && !MavenOutput.isDeferred(root)) {
+    if (MavenOutput.isUsed() && !own.results().isEmpty() && !own.refused()) {
+      // OwnTestsReport adds one total for these and the unit tests.
+      print(Section.OWN_TESTS, report.inFull(own));
+    } else if (graded.results().isEmpty()) {
       print(Section.OWN_TESTS, report.text(own));
     } else if (!own.results().isEmpty() && !graded.refused()) {
       print(Section.OWN_TESTS, report.ownTests(own));
     }
-    String edits = editedTests.editsRan(results.stream().map(LessonResult::lesson).toList());
+    String edits =
+        gradedTests.edited().editsRan(results.stream().map(LessonResult::lesson).toList());
     if (!edits.isEmpty()) {
       print(Section.OWN_TESTS, edits);
     }
     Path output = TraceFolder.of(root);
     if (graded.results().isEmpty()) {
       // Under Maven, the screen may end on the grading of CourseLessons.
-      if (!MavenOutput.isDeferred(root)) {
+      if (!MavenOutput.hasGrade(root)) {
         write(() -> WhyFile.in(output).write(report, own, why, false));
       }
       return;
@@ -229,17 +244,12 @@ public final class MavenReport implements LessonListener {
             ? NextTopic.of(graded.results(), course)
             : Optional.empty();
     String command = next.map(failing -> failing.mavenLine(root)).orElse("");
-    print(Section.GRADE, "\n" + report.text(graded, fell) + command);
-  }
-
-  /** A test that the student has edited earns no points: the grader runs the original. */
-  private boolean counts(LessonMethod lesson) {
-    return course.grades(lesson) && !editedTests.affect(lesson);
+    print(Section.ofGrade(graded.allPassed()), "\n" + report.text(graded, fell) + command);
   }
 
   /** Those results that count in the course, or the others. */
   private List<LessonResult> counted(boolean graded) {
-    return results.stream().filter(r -> counts(r.lesson()) == graded).toList();
+    return results.stream().filter(r -> gradedTests.contains(r.lesson()) == graded).toList();
   }
 
   private Grading grading(Header played, List<LessonResult> some) {
@@ -279,7 +289,15 @@ public final class MavenReport implements LessonListener {
     // Maven runs tests in a module's directory, but people call it from the project's.
     RunAgain again =
         new RunAgain(root, root, name.servers(), name.base(), /* hasPeers= */ true, Trust.OWN);
-    CodeLines code = new CodeLines(SolutionFinder.sources(name.servers(), root).files());
+    if (quotedLabs.add(played.lab())) {
+      // If two labs have different files with the same name, the report quotes neither.
+      Labs.sources(played.lab(), name.servers(), root)
+          .quoted()
+          .forEach((file, text) ->
+              textByFileName.merge(
+                  file, text, (first, second) -> first.equals(second) ? first : ""));
+    }
+    CodeLines code = new CodeLines(textByFileName);
     return new Report(Palette.PLAIN, again, traces::traceOf, hints(), code);
   }
 

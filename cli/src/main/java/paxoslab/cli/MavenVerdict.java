@@ -3,6 +3,7 @@ package paxoslab.cli;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import paxoslab.cli.common.ExitStatus;
 import paxoslab.os.HeldFiles;
 import paxoslab.report.TraceFolder;
 
@@ -15,9 +16,16 @@ public final class MavenVerdict {
 
   /** The only argument is the project's directory. */
   public static void main(String[] args) {
-    if (hasFailed(Path.of(args[0])) && !Boolean.getBoolean("maven.test.failure.ignore")) {
-      throw new IllegalStateException("Some tests failed; see their report.");
+    Path root = Path.of(args[0]);
+    if (!hasFailed(root) || Boolean.getBoolean("maven.test.failure.ignore")) {
+      return;
     }
+    if (!MavenOutput.isDeferred(root)) {
+      throw new IllegalStateException("Some tests failed; see their report."); // A daemon lives on.
+    }
+    // Maven would answer an exception with seven lines of advice on debugging its plugins.
+    System.out.println("\nBUILD FAILURE: some tests failed");
+    System.exit(ExitStatus.FAILED);
   }
 
   static boolean hasFailed(Path root) {
@@ -34,7 +42,7 @@ public final class MavenVerdict {
     Files.writeString(failureFile(root), "");
   }
 
-  private static Path failureFile(Path root) {
+  static Path failureFile(Path root) {
     return TraceFolder.of(root).resolve("maven-failed.txt");
   }
 }

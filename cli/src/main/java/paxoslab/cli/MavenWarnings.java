@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import paxoslab.bundle.TreeUpdate;
 import paxoslab.cli.common.CourseFile;
+import paxoslab.cli.common.UserError;
 import paxoslab.lab.Labs;
 import paxoslab.report.TraceFolder;
 import paxoslab.report.WhyFile;
@@ -16,7 +17,23 @@ import paxoslab.store.Assignment;
 
 /** Warns about differences between a student's Maven build and what the grader would do. */
 final class MavenWarnings {
+  private static final int MIN_JUNIT = 6;
+
   private MavenWarnings() {}
+
+  /**
+   * Rejects a pom that selects an older JUnit, with which Surefire would crash without a reason.
+   *
+   * @param version such as {@code 5.14.5}
+   */
+  static void requireJUnit(String version) {
+    if (Integer.parseInt(version.split("\\.")[0]) < MIN_JUNIT) {
+      throw new UserError(
+          ("JUnit %s is selected, but the lab needs %d or later; remove that version from pom.xml"
+                  + " or the command. Tests for JUnit 5 run unchanged")
+              .formatted(version, MIN_JUNIT));
+    }
+  }
 
   /**
    * Compiles the labs that the student has edited as the grader would, and describes the errors of

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestSource;
 import org.junit.platform.engine.support.descriptor.ClassSource;
@@ -21,8 +22,10 @@ import org.junit.platform.launcher.TestPlan;
 import org.opentest4j.AssertionFailedError;
 import paxoslab.cli.MavenOutput.Section;
 import paxoslab.config.ProjectRoot;
-import paxoslab.junit.Lesson;
+import paxoslab.junit.LessonInvocation;
+import paxoslab.junit.Peers;
 import paxoslab.junit.Service;
+import paxoslab.runner.LessonMethod;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.util.LineWrap;
 
@@ -40,6 +43,7 @@ public final class OwnTestsReport implements TestExecutionListener {
    */
   private static final int MAX_BELOW_GRADE = 2;
 
+  private static final String SUREFIRE_REPORTS = "in target/surefire-reports";
   private static final String FAIL = "  FAIL  ";
   private static final String MARGIN = " ".repeat(FAIL.length());
 
@@ -59,12 +63,18 @@ public final class OwnTestsReport implements TestExecutionListener {
   /** The number of the student's own tests that passed. */
   private int passed;
 
+  /** The number of those that failed, and that {@link MavenReport} explains. */
+  private int explainedFailures;
+
   private boolean hasRunTest;
 
   /** Why JUnit skipped the first test that only its lab can run. */
   private @Nullable String skipReason;
 
   private @Nullable TestPlan testPlan;
+
+  /** Null until a simulated test needs it. */
+  private @Nullable GradedTests graded;
 
   public OwnTestsReport() {
     this(ProjectRoot.ofProcess(), System.out, MavenOutput.isUsed());
@@ -98,8 +108,14 @@ public final class OwnTestsReport implements TestExecutionListener {
     if (result.getStatus() == TestExecutionResult.Status.FAILED) {
       Uncheck.run(() -> MavenVerdict.recordFailure(root));
     }
-    if (source instanceof MethodSource method && isSimulated(method)) {
-      recordSimulatedTest(method, failure, test.isTest());
+    if (failure instanceof ParameterResolutionException
+        && source instanceof MethodSource method
+        && lacksAnnotation(method)) {
+      errors.add(
+          "%s.%s: annotate its parameter, as in @Peers(3) Cluster, @Peers(3) TestEnv or @Servers(value = 3, clients = 1) Store"
+              .formatted(method.getJavaClass().getSimpleName(), method.getMethodName()));
+    } else if (source instanceof MethodSource method && isSimulated(method)) {
+      recordSimulatedTest(test, method, failure);
     } else if (failure == null) {
       passed += test.isTest() ? 1 : 0; // JUnit also reports containers, such as classes.
     } else if (source instanceof MethodSource method) {
@@ -110,6 +126,14 @@ public final class OwnTestsReport implements TestExecutionListener {
     } else {
       errors.add(message(failure));
     }
+  }
+
+  /** True if the simulator never saw this test, because only an annotation tells JUnit about it. */
+  private static boolean lacksAnnotation(MethodSource method) {
+    return Stream.of(method.getJavaMethod().getParameters())
+        .anyMatch(parameter ->
+            parameter.getAnnotations().length == 0
+                && parameter.getType().getPackage() == Peers.class.getPackage());
   }
 
   private static boolean needsItsLab(@Nullable TestSource source) {
@@ -132,29 +156,45 @@ public final class OwnTestsReport implements TestExecutionListener {
    */
   private static boolean isSimulated(MethodSource method) {
     return method.getJavaClass() == CourseLessons.class
-        || method.getJavaMethod().isAnnotationPresent(Lesson.class);
+        || LessonInvocation.isSimulated(method.getJavaMethod());
   }
 
   /**
    * Records a simulated test's outcome. Another report already shows each {@link
-   * AssertionFailedError}, unless it comes from one of the student's own tests.
+   * AssertionFailedError}, unless {@link CourseLessons} ran it as one of the student's own tests.
    */
   private void recordSimulatedTest(
-      MethodSource method, @Nullable Throwable failure, boolean isTest) {
-    boolean isOwn =
-        isTest
-            && method.getJavaClass() == CourseLessons.class
-            && method.getMethodName().equals(CourseLessons.OWN_TESTS);
-    if (failure == null) {
-      passed += isOwn ? 1 : 0;
-    } else if (isOwn) {
-      failures.add(
-          new Failure(
-              FAIL + LineWrap.hangingIndent(FAIL.length(), firstLine(failure)),
-              /* solutionThrew= */ false));
-    } else if (!(failure instanceof AssertionFailedError)) {
+      TestIdentifier test, MethodSource method, @Nullable Throwable failure) {
+    boolean isRunByCourse = method.getJavaClass() == CourseLessons.class;
+    if (isRunByCourse && test.isTest() && method.getMethodName().equals(CourseLessons.OWN_TESTS)) {
+      if (failure == null) {
+        passed++;
+      } else {
+        failures.add(describeSimulatedFailure(test, failure));
+      }
+    } else if (failure != null && !(failure instanceof AssertionFailedError)) {
       errors.add(message(failure));
+    } else if (!isRunByCourse && !isGraded(LessonMethod.of(method.getJavaMethod()))) {
+      passed += failure == null ? 1 : 0;
+      explainedFailures += failure == null ? 0 : 1;
     }
+  }
+
+  private boolean isGraded(LessonMethod test) {
+    if (graded == null) {
+      graded = Uncheck.apply(GradedTests::in, root);
+    }
+    return graded.contains(test);
+  }
+
+  /** The failure's line, and the command that says more. */
+  private Failure describeSimulatedFailure(TestIdentifier test, Throwable failure) {
+    // Failures of graded tests keep their place in "./lab why".
+    String command = MavenOutput.hasText(root, Section.GRADE) ? "./lab test --only " : "./lab why ";
+    String more = JUnitBridge.idOf(test).map(id -> "\n" + MARGIN + command + id).orElse("");
+    return new Failure(
+        FAIL + LineWrap.hangingIndent(FAIL.length(), firstLine(failure)) + more,
+        /* solutionThrew= */ false);
   }
 
   /**
@@ -201,34 +241,49 @@ public final class OwnTestsReport implements TestExecutionListener {
   public synchronized void testPlanExecutionFinished(TestPlan plan) {
     // As in the grade's report, exceptions come first.
     failures.sort(Comparator.comparing(failure -> !failure.solutionThrew()));
-    String heading =
-        "\nYour own tests (no points): %d passed, %d failed\n".formatted(passed, failures.size());
-    if (failures.size() > MAX_BELOW_GRADE) {
-      String more = "\nMore failures of your own tests\n";
-      MavenOutput.add(
-          root,
-          Section.OWN_TESTS,
-          more + listFailures(MAX_BELOW_GRADE, MAX_LISTED_FAILURES, "in target/surefire-reports"),
-          out);
-    }
-    if (!failures.isEmpty()) {
-      MavenOutput.add(
-          root, Section.OWN_FAILURES, heading + listFailures(0, MAX_BELOW_GRADE, "above"), out);
-    } else if (passed > 0) {
-      MavenOutput.add(root, Section.OWN_TESTS, heading, out);
+    if (errors.isEmpty() || !failures.isEmpty() || explainedFailures > 0) {
+      reportOwnTests(); // A line that says only "passed" must not stand beside an error.
     }
     for (String error : errors) {
-      MavenOutput.add(root, Section.GRADE, "\nError: " + error + "\n", out);
+      add(Section.GRADE, "\nError: " + error + "\n");
     }
     // A full run includes such tests by their ids, but selecting their class runs nothing.
     if (skipReason != null && !hasRunTest) {
-      MavenOutput.add(root, Section.GRADE, "\nNot run: " + skipReason + "\n", out);
+      add(Section.GRADE, "\nNot run: " + skipReason + "\n");
     }
     skipReason = null;
     hasRunTest = false;
     failures.clear();
     errors.clear();
     passed = 0;
+    explainedFailures = 0;
+  }
+
+  /** The screen ends with one total: that of the grade, unless only these tests fail. */
+  private void reportOwnTests() {
+    int failed = failures.size() + explainedFailures;
+    String total = "\nYour own tests (no points): %d passed, %d failed\n".formatted(passed, failed);
+    if (failed == 0) {
+      if (passed > 0) {
+        add(Section.OWN_TESTS, MavenOutput.hasGrade(root) ? "\nYour own tests pass.\n" : total);
+      }
+    } else if (MavenOutput.hasText(root, Section.GRADE)) {
+      if (failures.size() > MAX_BELOW_GRADE) {
+        String more = listFailures(MAX_BELOW_GRADE, MAX_LISTED_FAILURES, SUREFIRE_REPORTS);
+        add(Section.OWN_TESTS, "\nMore failures of your own tests\n" + more);
+      }
+      if (!failures.isEmpty()) {
+        String first = listFailures(0, MAX_BELOW_GRADE, "above");
+        add(Section.OWN_FAILURES, "\nFailures of your own tests (no points)\n" + first);
+      }
+    } else {
+      String list = listFailures(0, MAX_LISTED_FAILURES, SUREFIRE_REPORTS);
+      add(Section.OWN_FAILURES, (list.isEmpty() ? "" : "\n" + list) + total);
+    }
+  }
+
+  private void add(Section section, String text) {
+    MavenOutput.add(root, section, text, out);
   }
 
   /** Lists the failures with indexes in [from, to), and says where to find the remaining ones. */

@@ -20,7 +20,7 @@ import paxoslab.lab.HarnessCompiler;
 import paxoslab.lab.HarnessCompiler.Loader;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
-import paxoslab.runner.OwnLessons;
+import paxoslab.runner.StudentTests;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.util.TextDecoder;
@@ -110,7 +110,7 @@ public final class StudentLabs {
         continue;
       } else if (subfolder.equals(InstalledLab.OWN_LESSONS)) {
         files.put(
-            OwnLessons.SOURCES + path.substring(subfolder.length()), content(lab, path, root));
+            StudentTests.FOLDER + path.substring(subfolder.length()), content(lab, path, root));
       } else if (scriptedServers.containsKey(classFile)) {
         String outlinePath = LibrarySources.FOLDER + lab.name() + "/" + path;
         files.put(outlinePath, SourceOutline.of(content(lab, path, root)));

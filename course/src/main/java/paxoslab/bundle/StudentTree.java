@@ -30,6 +30,7 @@ final class StudentTree {
           "lab.cmd",
           "lessons/src/",
           "pom.xml",
+          "src/test/java/paxoslab/student/MyFirstTest.java",
           "tests/README.md");
 
   /** Files below the parts above that only staff need. */

@@ -1,13 +1,16 @@
 package paxoslab.bundle;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.io.function.Uncheck;
 
 /**
  * Handles the sources of the graded Paxos tests in a student's project folder (their "tree"). Maven
@@ -96,13 +99,14 @@ public final class TestSources {
     return Files.exists(root.resolve(BundleManifest.NAME));
   }
 
-  /** True for the provided example of a student-written test, unless the student has edited it. */
-  public static boolean isExample(Class<?> test, Path tree) throws IOException {
-    String path = "lessons/src/" + test.getName() + ".java";
-    Path file = tree.resolve(path);
-    return test.getName().matches("My\\w*Lessons")
-        && Files.isRegularFile(file)
-        && BundleManifest.readFromTree(tree).isUntouched(path, Files.readAllBytes(file));
+  /** Selects the files of a tree that are as they were handed out, such as an example test. */
+  public static Predicate<Path> untouchedFiles(Path tree) throws IOException {
+    BundleManifest handedOut = BundleManifest.readFromTree(tree);
+    Path root = tree.toAbsolutePath().normalize();
+    return file ->
+        handedOut.isUntouched(
+            root.relativize(file).toString().replace(File.separatorChar, '/'),
+            Uncheck.apply(Files::readAllBytes, file));
   }
 
   /** The path that the source of a test class has in a student's tree. */

@@ -174,7 +174,7 @@ final class RubricMigration {
       String origin = pair.getValue();
       if (followers.contains(id)) {
         follow(settings, id, origin);
-      } else if (OwnLessons.declares(id, project)
+      } else if (OwnLessons.courseDeclares(id, project)
           && settings.number(origin, "points") == null
           && settings.topicOf(origin).isEmpty()
           && apply(new Assumption(lab, id, Kind.REPLACED))) {

@@ -73,8 +73,35 @@ public final class HarnessCompiler {
   public static Map<String, byte[]> compileAgainst(
       List<InstalledLab> labs, String displayName, Path folder, List<Path> sources) {
     List<Path> labFolders = labs.stream().map(InstalledLab::folder).toList();
-    List<Path> sourcePath = labFolders.stream().map(Path::getParent).distinct().toList();
-    return runJavac(displayName, folder, sources, jarsIn(labFolders), sourcePath);
+    return compileHarness(displayName, folder, sources, jarsIn(labFolders), parentsOf(labFolders));
+  }
+
+  /**
+   * Compiles a student's tests, and the helpers and solution classes that they use. Other files
+   * aren't read, so errors in them don't matter.
+   *
+   * @param root the project's directory, to which messages make paths relative
+   * @param sourceRoots the folders in which javac looks for the classes that the tests use
+   * @throws SolutionException if they don't compile
+   */
+  public static Compiled compileWithUsedSources(
+      List<InstalledLab> labs,
+      String displayName,
+      Path root,
+      List<Path> tests,
+      List<Path> sourceRoots) {
+    List<Path> labFolders = labs.stream().map(InstalledLab::folder).toList();
+    List<Path> sourcePath = new ArrayList<>(parentsOf(labFolders));
+    sourcePath.addAll(sourceRoots);
+    // Maven and editors put their own, perhaps older, class files on the class path.
+    return runJavac(displayName, root, tests, jarsIn(labFolders), sourcePath, "-Xprefer:source");
+  }
+
+  /** The class files and the source files of a compilation, both by binary name. */
+  public record Compiled(Map<String, byte[]> classes, Map<String, Path> sources) {}
+
+  private static List<Path> parentsOf(List<Path> folders) {
+    return folders.stream().map(Path::getParent).distinct().toList();
   }
 
   private static List<Path> jarsIn(List<Path> folders) {
@@ -85,7 +112,7 @@ public final class HarnessCompiler {
   static Map<String, byte[]> compile(String displayName, List<Path> folders, List<Path> sources) {
     List<Path> jars = jarsIn(folders);
     Map<String, byte[]> classes =
-        runJavac(displayName, folders.getFirst(), sources, jars, /* sourcePath= */ List.of());
+        compileHarness(displayName, folders.getFirst(), sources, jars, /* sourcePath= */ List.of());
     jars.forEach(jar -> classes.putAll(ClassFiles.inJar(jar)));
     return classes;
   }
@@ -97,11 +124,26 @@ public final class HarnessCompiler {
    */
   static Map<String, byte[]> compileOnly(String displayName, Path folder, List<Path> sources) {
     List<Path> sourcePath = List.of(folder.resolveSibling("."));
-    return runJavac(displayName, folder, sources, /* jars= */ List.of(), sourcePath);
+    return compileHarness(displayName, folder, sources, /* jars= */ List.of(), sourcePath);
   }
 
-  private static Map<String, byte[]> runJavac(
+  private static Map<String, byte[]> compileHarness(
       String displayName, Path folder, List<Path> sources, List<Path> jars, List<Path> sourcePath) {
+    Compiled compiled = runJavac(displayName, folder, sources, jars, sourcePath, "-implicit:none");
+    compiled.sources.forEach(
+        (type, source) -> requireNoSolution(displayName, folder, source, type));
+    compiled.sources.forEach(
+        (type, source) -> requireHiddenPackage(displayName, folder, source, type));
+    return compiled.classes;
+  }
+
+  private static Compiled runJavac(
+      String displayName,
+      Path folder,
+      List<Path> sources,
+      List<Path> jars,
+      List<Path> sourcePath,
+      String sourcePathOption) {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     if (compiler == null) {
       throw new SolutionException("this Java has no compiler; use a JDK, 25 or newer");
@@ -116,7 +158,7 @@ public final class HarnessCompiler {
     List<String> options =
         needsOnlyEngine
             ? Javac.options()
-            : Javac.options("-classpath", classPath, "-implicit:none");
+            : Javac.options("-classpath", classPath, sourcePathOption);
     try (StandardJavaFileManager files =
             compiler.getStandardFileManager(diagnostics, Locale.ROOT, StandardCharsets.UTF_8);
         InMemoryFileManager output =
@@ -129,13 +171,10 @@ public final class HarnessCompiler {
       if (!compiler.getTask(null, output, diagnostics, options, null, units).call()) {
         throw compileFailure(displayName, folder, diagnostics);
       }
-      output.sourcesByClass.forEach(
-          (type, source) -> requireNoSolution(displayName, folder, source, type));
-      output.sourcesByClass.forEach(
-          (type, source) -> requireHiddenPackage(displayName, folder, source, type));
+
       Map<String, byte[]> classes = new LinkedHashMap<>();
       output.classes.forEach((type, bytes) -> classes.put(type, bytes.toByteArray()));
-      return classes;
+      return new Compiled(classes, output.sourcesByClass);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -190,7 +190,8 @@ public record Report(
         : inFull(grading) + total("Your own tests (no points)", grading);
   }
 
-  private String inFull(Grading grading) {
+  /** The tests, their warnings and each problem in full, without a total. */
+  public String inFull(Grading grading) {
     String why =
         grading.mistakes().stream()
             .map(mistake -> "\n" + failure(mistake).strip() + "\n")

@@ -10,6 +10,7 @@ import org.apache.commons.io.function.Uncheck;
 import paxoslab.lab.HarnessCompiler;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
+import paxoslab.runner.StudentTests;
 import paxoslab.util.TextDecoder;
 
 /** Finds the source of a test in a student's tree or in a checkout. */
@@ -35,6 +36,7 @@ public final class TestSource {
               Uncheck.apply(TextDecoder::read, file)
                   .matches("(?s).*\\b" + Pattern.quote(declaration) + "\\b.*"))
           .findFirst()
+          .or(() -> StudentTests.in(paths.root()).fileOf(test.method().getDeclaringClass()))
           .ifPresent(file -> files.add(0, file));
     }
     return files.stream()

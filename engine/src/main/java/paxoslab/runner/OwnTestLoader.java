@@ -2,7 +2,9 @@ package paxoslab.runner;
 
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +14,7 @@ import paxoslab.host.TestLoopHook;
 import paxoslab.junit.Service;
 import paxoslab.lab.HarnessCompiler;
 import paxoslab.lab.InstalledLab;
+import paxoslab.lab.Labs;
 import paxoslab.solution.bytecode.LoopInstrumenter;
 
 /**
@@ -40,8 +43,16 @@ final class OwnTestLoader extends HarnessCompiler.Loader {
     labs.forEach(lab -> labsByPackage.putIfAbsent(lab.name(), lab));
   }
 
+  /** The labs that some sources {@linkplain #uses use}, on the bases that a course file chooses. */
+  static List<InstalledLab> usedLabs(List<String> sources, Path root, Path course) {
+    return Labs.names(root).stream()
+        .filter(lab -> sources.stream().anyMatch(source -> uses(source, lab)))
+        .map(lab -> Labs.find(lab, root, course))
+        .toList();
+  }
+
   /** True if a source imports from a lab, or is in its package. */
-  static boolean uses(String source, String lab) {
+  private static boolean uses(String source, String lab) {
     return Pattern.compile(
             "\\b(?:import\\s+(?:static\\s+)?|package\\s+)" + Pattern.quote(lab) + "[.;]")
         .matcher(source)
@@ -51,11 +62,15 @@ final class OwnTestLoader extends HarnessCompiler.Loader {
   /**
    * Returns the tests in some classes, each assigned to its lab.
    *
+   * @param testClasses the names of the classes to search; the others are loaded only if used
    * @param sources the texts that the classes were compiled from
    * @param labs the labs that they {@linkplain #uses use}
    */
   static List<LessonMethod> loadTests(
-      Map<String, byte[]> classes, List<String> sources, List<InstalledLab> labs) {
+      Map<String, byte[]> classes,
+      Collection<String> testClasses,
+      List<String> sources,
+      List<InstalledLab> labs) {
     OwnTestLoader usualLoader = new OwnTestLoader(classes, labs, /* laterLab= */ null);
     // A lab that continues another has the same client, so only an import shows which is meant.
     Map<InstalledLab, OwnTestLoader> laterLoaders = new LinkedHashMap<>();
@@ -65,7 +80,7 @@ final class OwnTestLoader extends HarnessCompiler.Loader {
       }
     }
     List<Class<?>> loaded = new ArrayList<>();
-    for (String name : classes.keySet()) {
+    for (String name : testClasses) {
       OwnTestLoader loader = usualLoader;
       for (Map.Entry<InstalledLab, OwnTestLoader> later : laterLoaders.entrySet()) {
         String lab = later.getKey().name();
@@ -82,7 +97,7 @@ final class OwnTestLoader extends HarnessCompiler.Loader {
     return !lab.originFolder().equals(lab.folder());
   }
 
-  private static boolean declares(String source, String className) {
+  static boolean declares(String source, String className) {
     String topLevelName = className.replaceAll(".*\\.|\\$.*", "");
     return Pattern.compile("\\bclass\\s+" + Pattern.quote(topLevelName) + "\\b")
         .matcher(source)
@@ -119,8 +134,9 @@ final class OwnTestLoader extends HarnessCompiler.Loader {
   @Override
   protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
     if (provides(name)) {
-      // A copy of a graded test may have kept its package, and even its name.
-      return PackagedLessons.isInSuitePackage(name)
+      // A copy of a graded test may have kept its package, and even its name. A student's test
+      // gets a private copy of the solution's classes that it uses.
+      return PackagedLessons.isInSuitePackage(name) || name.startsWith(StudentTests.SOLUTION_PREFIX)
           ? loadOwn(name)
           : super.loadClass(name, resolve);
     }

@@ -10,6 +10,7 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
 import paxoslab.runner.ExplorationTests;
 import paxoslab.runner.LessonMethod;
+import paxoslab.runner.OwnLessons;
 import paxoslab.solution.Solution;
 import paxoslab.solution.Sources;
 import paxoslab.trace.Finding;
@@ -54,13 +55,15 @@ public record LabAssignment(InstalledLab lab) implements Assignment {
     return LessonMethod.of(lab);
   }
 
-  /** Also finds the lab's ungraded explorations and lecture scenes. */
+  /** Also finds the lab's ungraded explorations and lecture scenes, and the user's own tests. */
   @Override
   public Optional<LessonMethod> declaredLesson(String id, Path root) {
     return Stream.of(lessons(), ExplorationTests.all(lab), LessonMethod.withScenes(lab))
         .flatMap(List::stream)
         .filter(lesson -> lesson.id().equalsIgnoreCase(id))
-        .findFirst();
+        .findFirst()
+        .or(() ->
+            OwnLessons.find(id, root).filter(own -> Assignment.of(own).sharesSolutionWith(this)));
   }
 
   @Override

@@ -152,14 +152,14 @@ public enum Part implements Assignment {
   }
 
   /**
-   * Finds a test by id, among the course's own tests or else in any part.
+   * Finds a test by id, among the user's own tests or else in any part.
    *
    * @param root the project's directory
    */
   public static Optional<LessonMethod> find(String id, Path root) {
     Optional<LessonMethod> builtIn = find(id, all());
     return builtIn.isEmpty() || OwnLessons.declares(id, root)
-        ? find(id, OwnLessons.load(root)).or(() -> builtIn)
+        ? OwnLessons.find(id, root).or(() -> builtIn)
         : builtIn;
   }
 

@@ -18,21 +18,23 @@ import paxoslab.runner.LessonMethod;
  */
 public final class ExampleLesson {
   /** Where students find it. */
-  public static final String FILE = "lessons/src/MyLessons.java";
+  public static final String FILE = "src/test/java/paxoslab/student/MyFirstTest.java";
 
   private static final String TEMPLATE =
       """
+      package paxoslab.student;
+
       import static paxoslab.graded.Durations.seconds;
 
       import %1$s;
-      import paxoslab.junit.Lesson;
+      import org.junit.jupiter.api.Test;
       import paxoslab.junit.Servers;
       import paxoslab.junit.Service;
 
       /** Your own tests: section 9 of the handout explains them. */
-      class MyLessons {
-        @Lesson(id = "X01", title = "A client is cut off while it waits")
-        void clientIsCutOff(@Servers(value = %2$d, clients = 2) Service<%3$s> service) {
+      class MyFirstTest {
+        @Test
+        void clientIsCutOffWhileItWaits(@Servers(value = %2$d, clients = 2) Service<%3$s> service) {
           service.client(0).%4$s;
           service.partition("%5$s"); // nobody hears c0
           service.client(1).%6$s;

@@ -72,7 +72,7 @@ public record LabContents(
                   "docs/gallery/README.md",
                   "docs/images/checks/",
                   "docs/student/writing-tests.md#Paxos peers",
-                  "lessons/src/MyLessons.java",
+                  "src/test/java/paxoslab/student/MyFirstTest.java",
                   "tests/README.md#Paxos",
                   TEST_SOURCES + "graded/",
                   STUDENT_SOURCES + "PaxosPeer.java",

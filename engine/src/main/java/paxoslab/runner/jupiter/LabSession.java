@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
-import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,12 +18,14 @@ import paxoslab.child.SandboxPolicy;
 import paxoslab.diagnose.PrintedLines;
 import paxoslab.host.CarrierPool;
 import paxoslab.host.HostFactory;
+import paxoslab.lab.InstalledLab;
 import paxoslab.os.RegionalSettings;
 import paxoslab.runner.EventBreakpoint;
 import paxoslab.runner.FailureShortener;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.runner.LessonRunner;
+import paxoslab.runner.OwnLessons;
 import paxoslab.runner.PeerOutput;
 import paxoslab.runner.RunOptions;
 import paxoslab.runner.SeedRun;
@@ -31,6 +33,7 @@ import paxoslab.solution.Solution;
 import paxoslab.solution.SolutionException;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SourceScope;
+import paxoslab.solution.Sources;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceReader;
 
@@ -38,8 +41,8 @@ import paxoslab.trace.TraceReader;
 final class LabSession {
   private final LabProperties properties = LabProperties.fromSystem();
   private final RunOptions options = properties.options().inThisJvm();
-  private final Map<SourceScope, Tested> testedByScope = new EnumMap<>(SourceScope.class);
-  private final Set<SourceScope> unusableScopes = EnumSet.noneOf(SourceScope.class);
+  private final Map<Code, Tested> testedByCode = new HashMap<>();
+  private final Set<Code> unusableCode = new HashSet<>();
   private final String solutionName;
   private final @Nullable Trace replayed;
   private final @Nullable EventBreakpoint breakpoint;
@@ -48,6 +51,16 @@ final class LabSession {
   private final FailureShortener shortener = new FailureShortener();
   private final List<LessonListener> listeners =
       ServiceLoader.load(LessonListener.class).stream().map(ServiceLoader.Provider::get).toList();
+
+  /** The user's tests as the simulator compiles them; null until one is needed. */
+  private @Nullable List<LessonMethod> ownTests;
+
+  /**
+   * The part of the solution that a test needs.
+   *
+   * @param lab null for Paxos and its store
+   */
+  private record Code(@Nullable InstalledLab lab, SourceScope scope) {}
 
   private record Tested(Solution solution, HostFactory hosts, LessonRunner runner) {}
 
@@ -112,20 +125,36 @@ final class LabSession {
     boolean onReference =
         lesson.isStore()
             && !isReference
-            && listeners.stream().anyMatch(LessonListener::gradesStoreOnReference);
-    SourceScope scope = SourceScope.of(lesson.isStore(), !onReference);
-    if (unusableScopes.contains(scope)) {
+            && listeners.stream().anyMatch(listener -> listener.gradesOnReference(lesson));
+    Code code = new Code(lesson.lab(), SourceScope.of(lesson.isStore(), !onReference));
+    if (unusableCode.contains(code)) {
       throw new TestAbortedException("not run: see the first test");
     }
     try {
-      return testedByScope.computeIfAbsent(scope, this::compile);
+      return testedByCode.computeIfAbsent(code, this::compile);
     } catch (SolutionException e) {
-      unusableScopes.add(scope);
+      unusableCode.add(code);
       throw e;
     }
   }
 
-  private Tested compile(SourceScope scope) {
+  private Tested compile(Code code) {
+    return code.lab == null ? compilePaxos(code.scope) : compileLab(code.lab, code.scope);
+  }
+
+  private Tested compileLab(InstalledLab lab, SourceScope scope) {
+    Path root = properties.root();
+    boolean onReference = scope == SourceScope.SERVICE;
+    Sources sources =
+        onReference ? lab.sourcesWithoutBase(solutionName, root) : lab.sources(solutionName, root);
+    Solution solution = SolutionFinder.compile(sources.scopedTo(scope), root);
+    solution.buildNotes(sources).forEach(this::show);
+    return prepare(
+        solution,
+        onReference ? solution.onPeersOf(lab.compileBase(InstalledLab.REFERENCE, root)) : solution);
+  }
+
+  private Tested compilePaxos(SourceScope scope) {
     Path root = properties.root();
     // The class path has the solution too, but an editor's compiler differs from the grader's.
     Solution solution = SolutionFinder.find(solutionName, scope, root);
@@ -136,9 +165,22 @@ final class LabSession {
         scope == SourceScope.SERVICE
             ? solution.onPeersOf(SolutionFinder.find("reference", root))
             : solution;
+    return prepare(solution, runnable);
+  }
+
+  /** Creates the runner for a solution; {@code runnable} is the same on the base that it needs. */
+  private Tested prepare(Solution solution, Solution runnable) {
     Solution armed = breakpoint == null ? runnable : breakpoint.arm(runnable, pool);
-    HostFactory hosts = placement(root).hosts(armed);
+    HostFactory hosts = placement(properties.root()).hosts(armed);
     return new Tested(solution, hosts, new LessonRunner(armed, pool, hosts));
+  }
+
+  /** The same test with the classes of its lab; empty if it isn't among the user's sources. */
+  Optional<LessonMethod> withItsLab(LessonMethod declared) {
+    if (ownTests == null) {
+      ownTests = OwnLessons.load(properties.root());
+    }
+    return ownTests.stream().filter(test -> test.id().equals(declared.id())).findFirst();
   }
 
   /** True unless a trace of another lesson is to be replayed. */
@@ -193,7 +235,7 @@ final class LabSession {
       output.text(this::runnerFor, "./lab test --only "::concat).lines().forEach(this::show);
     }
     listeners.forEach(LessonListener::allFinished);
-    testedByScope.values().forEach(tested -> tested.hosts().close());
+    testedByCode.values().forEach(tested -> tested.hosts().close());
     pool.close();
   }
 }

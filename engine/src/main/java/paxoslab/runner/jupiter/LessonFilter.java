@@ -1,6 +1,7 @@
 package paxoslab.runner.jupiter;
 
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -11,9 +12,10 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import paxoslab.config.ProjectRoot;
 import paxoslab.junit.Lesson;
+import paxoslab.junit.LessonInvocation;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
-import paxoslab.solution.SolutionException;
+import paxoslab.runner.StudentTests;
 
 /**
  * Selects tests by {@code -Dlab.only=A01,B}, as {@code ./lab test --only} does, and keeps JUnit
@@ -21,11 +23,11 @@ import paxoslab.solution.SolutionException;
  * {@link java.util.ServiceLoader}.
  */
 public final class LessonFilter implements PostDiscoveryFilter {
-  /** Runs the graded tests and those of {@code lessons/src}, and applies the selection itself. */
+  /** Runs the graded tests and the user's simulated ones, and applies the selection itself. */
   private static final String COURSE_LESSONS_CLASS = "paxoslab.cli.CourseLessons";
 
   private final List<String> wanted = selectedNames();
-  private @Nullable List<String> ownIds;
+  private @Nullable StudentTests studentTests;
 
   /** The ids, prefixes and method names in {@code lab.only}; empty for all tests. */
   public static List<String> selectedNames() {
@@ -41,7 +43,7 @@ public final class LessonFilter implements PostDiscoveryFilter {
       return FilterResult.included("not a single test");
     }
     Method method = source.getJavaMethod();
-    if (method.isAnnotationPresent(Lesson.class)
+    if (LessonInvocation.isSimulated(method)
         && isCourseClassSelected(test)
         && isRunByCourse(method)) {
       return FilterResult.excluded("CourseLessons runs it");
@@ -58,21 +60,21 @@ public final class LessonFilter implements PostDiscoveryFilter {
   }
 
   private boolean isRunByCourse(Method method) {
-    if (method.getDeclaringClass().getPackageName().matches("paxoslab\\.(graded|store|restart)")) {
+    Class<?> type = method.getDeclaringClass();
+    if (type.getPackageName().matches("paxoslab\\.(graded|store|restart)")) {
       return true;
     }
-    try {
-      if (ownIds == null) {
-        ownIds = OwnLessons.load(ProjectRoot.ofProcess()).stream().map(LessonMethod::id).toList();
-      }
-      return ownIds.contains(method.getAnnotation(Lesson.class).id());
-    } catch (SolutionException _) {
-      return true; // CourseLessons hits the same error, and reports it.
+    Path root = ProjectRoot.ofProcess();
+    if (studentTests == null) {
+      studentTests = StudentTests.in(root);
     }
+    Lesson lesson = method.getAnnotation(Lesson.class);
+    return studentTests.fileOf(type).isPresent()
+        || (lesson != null && OwnLessons.courseDeclares(lesson.id(), root));
   }
 
   private boolean isWanted(Method method) {
-    if (!method.isAnnotationPresent(Lesson.class)) {
+    if (!LessonInvocation.isSimulated(method)) {
       return false;
     }
     List<LessonMethod> testsOfClass = LessonMethod.in(List.of(method.getDeclaringClass()));

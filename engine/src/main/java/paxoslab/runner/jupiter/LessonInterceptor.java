@@ -2,27 +2,26 @@ package paxoslab.runner.jupiter;
 
 import java.lang.reflect.Method;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.opentest4j.TestAbortedException;
 import paxoslab.config.ProjectRoot;
-import paxoslab.junit.Lesson;
 import paxoslab.junit.Service;
 import paxoslab.lab.DeclaredIds;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
-import paxoslab.runner.OwnLessons;
+import paxoslab.runner.StudentTests;
 
 /**
- * Runs a test under each of its seeds instead of calling its method once. {@code @Lesson} finds
- * this class with {@link java.util.ServiceLoader}.
+ * Runs a test under each of its seeds instead of calling its method once. {@code LessonExtension}
+ * finds this class with {@link java.util.ServiceLoader}.
  */
 public final class LessonInterceptor implements InvocationInterceptor {
   private static final ExtensionContext.Namespace NAMESPACE =
@@ -30,21 +29,23 @@ public final class LessonInterceptor implements InvocationInterceptor {
 
   @Override
   public void interceptTestMethod(
-      Invocation<Void> invocation,
+      Invocation<@Nullable Void> invocation,
       ReflectiveInvocationContext<Method> method,
       ExtensionContext context)
       throws Throwable {
     invocation.skip();
-    if (List.of(method.getExecutable().getParameterTypes()).contains(Service.class)) {
-      throw needsCommand(method.getExecutable().getAnnotation(Lesson.class).id());
-    }
+    LessonMethod declared = LessonMethod.of(method.getExecutable());
     LabSession session =
         context
             .getRoot()
             .getStore(NAMESPACE)
             .computeIfAbsent(LabStart.class, _ -> LabStart.now(), LabStart.class)
             .session();
-    LessonMethod lesson = LessonMethod.of(method.getExecutable());
+    boolean needsLab = declared.method().getParameterTypes()[0] == Service.class;
+    LessonMethod lesson =
+        needsLab
+            ? session.withItsLab(declared).orElseThrow(() -> needsCommand(declared.id()))
+            : declared;
     Assumptions.assumeTrue(session.plays(lesson), "another test's trace is being replayed");
     Optional<LessonMethod> taught = session.taught(lesson);
     Assumptions.assumeTrue(taught.isPresent(), "the course leaves this test out");
@@ -55,8 +56,8 @@ public final class LessonInterceptor implements InvocationInterceptor {
   }
 
   /**
-   * JUnit can't run a test of a lab other than Paxos, because the lab loads its own classes. A
-   * student's test is skipped. A graded one fails, so that a build can't pass without running it.
+   * A lab loads its own classes, so JUnit can run only the tests whose sources the simulator finds.
+   * A graded one fails, so that a build can't pass without running it.
    */
   private static Throwable needsCommand(String id) {
     Path root = ProjectRoot.ofProcess();
@@ -67,15 +68,11 @@ public final class LessonInterceptor implements InvocationInterceptor {
             .map(listener -> listener.inUsersShell(typed))
             .orElse(typed);
     String problem = id + " needs its lab, which JUnit can't load; ";
-    if (OwnLessons.declares(id, root)) {
-      return new TestAbortedException(problem + "run " + command);
-    }
     for (String lab : Labs.names(root)) {
       if (DeclaredIds.ofLab(lab, root).contains(id.toUpperCase(Locale.ROOT))) {
         return new AssertionError(problem + "run " + command);
       }
     }
-    return new TestAbortedException(
-        problem + "move it to %s, and run %s".formatted(OwnLessons.SOURCES, command));
+    return new TestAbortedException(problem + "move it to " + StudentTests.FOLDER);
   }
 }

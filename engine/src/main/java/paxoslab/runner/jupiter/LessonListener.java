@@ -15,8 +15,8 @@ public interface LessonListener {
   /** The solution to test unless {@code lab.solution} names one. */
   String defaultSolution();
 
-  /** True if the course runs the store of part B on the reference Paxos. */
-  boolean gradesStoreOnReference();
+  /** True if the course runs this test's servers on the reference of their base. */
+  boolean gradesOnReference(LessonMethod test);
 
   /** The text with its commands as the user must type them. */
   String inUsersShell(String text);

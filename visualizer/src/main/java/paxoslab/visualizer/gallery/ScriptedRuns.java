@@ -137,7 +137,7 @@ record ScriptedRuns(Path root, Consumer<String> progress) {
     List<LessonMethod> candidates =
         new ArrayList<>(lab == null ? Part.all() : LessonMethod.withScenes(lab));
     if (lab == null) {
-      candidates.addAll(0, OwnLessons.load(root));
+      candidates.addAll(0, OwnLessons.ofCourse(root, Labs.courseFile(root)));
       LessonChoice.labs(root)
           .forEach(name -> candidates.addAll(LessonMethod.withScenes(Labs.find(name, root))));
     }

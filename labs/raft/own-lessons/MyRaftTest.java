@@ -2,16 +2,16 @@ import static paxoslab.graded.Durations.millis;
 
 import java.util.Optional;
 import java.util.function.Predicate;
-import paxoslab.junit.Lesson;
+import org.junit.jupiter.api.Test;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
 import raft.api.EntriesArgs;
 import raft.api.Writer;
 
-/** Your own Raft tests: change these, and run them with {@code ./lab test --only XT}. */
-class MyRaftLessons {
+/** Your own Raft tests: change these, and run them with {@code ./lab test --only MyRaftTest}. */
+class MyRaftTest {
   /** This test needs only leader election. */
-  @Lesson(id = "XT1", title = "The leader is cut off from its followers")
+  @Test
   void leaderIsCutOff(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     EntriesArgs first = heartbeatAfter(0, raft);
     String followers = "s0 s1 s2".replace(first.leaderId(), "");
@@ -21,8 +21,8 @@ class MyRaftLessons {
   }
 
   /** This test also needs log replication and your client. */
-  @Lesson(id = "XT2", title = "A committed entry survives a leader crash")
-  void entrySurvivesLeader(@Servers(value = 3, clients = 1) Service<Writer> raft) {
+  @Test
+  void committedEntrySurvivesItsLeader(@Servers(value = 3, clients = 1) Service<Writer> raft) {
     raft.client(0).ask(c -> c.write("hello"));
     raft.await();
     raft.kill(raft.node(heartbeatAfter(0, raft).leaderId()));
