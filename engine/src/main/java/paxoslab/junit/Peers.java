@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** The number of peers in a lesson's cluster. */
-@ExtendWith(LessonExtension.class)
+/** The number of peers in a test's {@link Cluster} or {@link TestEnv}. */
+@ExtendWith({LessonExtension.class, TestEnvExtension.class})
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.PARAMETER)
 public @interface Peers {

@@ -12,6 +12,9 @@ public final class DiskImage {
   /** A write, or a deletion if the value is null. {@code event} is the id of its trace event. */
   public record Write(int event, String name, @Nullable Value value) {}
 
+  /** A sync takes about as long as a message on a fast link, so that either can finish first. */
+  public static final long SYNC_MICROS = 2_000;
+
   private final TreeMap<String, Value> durable = new TreeMap<>();
   private final List<Write> unsynced = new ArrayList<>();
   private long writeCount;
@@ -53,8 +56,8 @@ public final class DiskImage {
   }
 
   /** Simulates a crash: keeps the first {@code kept} unsynced writes, and returns the lost ones. */
-  List<Write> crash(int kept) {
-    makeDurable(kept);
+  public List<Write> crash(int kept) {
+    makeDurable(Math.min(kept, unsynced.size()));
     List<Write> lost = List.copyOf(unsynced);
     unsynced.clear();
     return lost;

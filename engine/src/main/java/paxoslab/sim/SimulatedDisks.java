@@ -25,9 +25,6 @@ import paxoslab.wire.Value;
  * that led to an action.
  */
 final class SimulatedDisks {
-  /** A sync takes about as long as a message on a fast link, so that either can finish first. */
-  private static final long SYNC_MICROS = 2_000;
-
   /**
    * How long a disk stalls before a planned crash: several round trips, but less than a timeout.
    */
@@ -45,7 +42,7 @@ final class SimulatedDisks {
   private final long[] busyUntil;
 
   /** The time that every sync takes at least. */
-  private long minSyncMicros = SYNC_MICROS;
+  private long minSyncMicros = DiskImage.SYNC_MICROS;
 
   /** The longest time that a slow sync takes; zero while all syncs are fast. */
   private long maxSyncMicros;
@@ -111,7 +108,7 @@ final class SimulatedDisks {
     long crashAfterMicros =
         world.choices.drawn(
             "crash" + keySuffix,
-            u -> u < probability ? 1 + (long) (u / probability * 2 * SYNC_MICROS) : 0);
+            u -> u < probability ? 1 + (long) (u / probability * 2 * DiskImage.SYNC_MICROS) : 0);
     if (crashAfterMicros > 0) {
       long downMicros =
           world.choices.drawn("down" + keySuffix, u -> 1 + (long) (u * maxDownMicros));
@@ -124,10 +121,10 @@ final class SimulatedDisks {
     int eventId = world.journal.next();
     world.journal.write(node, sync, cause);
     long upTo = disks.get(node).writeCount();
-    long syncMicros = Math.max(minSyncMicros, SYNC_MICROS + drawExtraSyncMicros(node));
+    long syncMicros = Math.max(minSyncMicros, DiskImage.SYNC_MICROS + drawExtraSyncMicros(node));
     busyUntil[node] = Math.max(busyUntil[node], world.now() + syncMicros);
     long microsUntilDone = busyUntil[node] - world.now();
-    if (syncMicros > SYNC_MICROS) {
+    if (syncMicros > DiskImage.SYNC_MICROS) {
       Duration length = VirtualTime.rounded(microsUntilDone);
       world.journal.write((id, t) -> new TraceEvent.SlowSync(id, t, node, length));
     }
@@ -167,10 +164,10 @@ final class SimulatedDisks {
 
   /** Half of the syncs are slow, and most of these take much less than the longest time. */
   private long drawExtraSyncMicros(int node) {
-    if (maxSyncMicros <= SYNC_MICROS) {
+    if (maxSyncMicros <= DiskImage.SYNC_MICROS) {
       return 0;
     }
-    long maxExtraMicros = maxSyncMicros - SYNC_MICROS;
+    long maxExtraMicros = maxSyncMicros - DiskImage.SYNC_MICROS;
     return world.choices.drawn(
         "slow-sync/" + node + '/' + syncCounts[node]++,
         u -> u < 0.5 ? 0 : (long) ((2 * u - 1) * (2 * u - 1) * maxExtraMicros));
@@ -214,7 +211,7 @@ final class SimulatedDisks {
   void crash(int node, int kept) {
     DiskImage disk = disks.get(node);
     busyUntil[node] = 0;
-    for (DiskImage.Write lost : disk.crash(Math.min(kept, disk.unsyncedCount()))) {
+    for (DiskImage.Write lost : disk.crash(kept)) {
       recordEvent(node, DiskOp.LOST, lost.name(), lost.value(), lost.event());
     }
   }

@@ -20,7 +20,7 @@ import paxoslab.util.Resources;
  * <p>In addition it sees only the JDK, the student API and the guard's shared types: nothing else
  * of the harness.
  */
-final class PeerClassLoader extends ClassLoader {
+sealed class PeerClassLoader extends ClassLoader permits UnitTestLoader {
   /** The guard's classes that each peer has a copy of, by binary name. */
   private static final Map<String, byte[]> TEMPLATES = new HashMap<>();
 

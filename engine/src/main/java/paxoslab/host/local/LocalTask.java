@@ -5,13 +5,14 @@ import java.util.Objects;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.Request;
+import paxoslab.host.Stage;
 import paxoslab.host.Task;
 import paxoslab.host.TaskSnapshot;
 import paxoslab.host.TaskSnapshot.State;
 import paxoslab.wire.Location;
 
 /** A task of a node in this JVM: a handler, a client's operation, or one that was spawned. */
-final class LocalTask extends Task {
+sealed class LocalTask extends Task permits UnitTestHost.TestThread {
 
   /** Runs this task's body, and handles its exceptions. */
   private final BiConsumer<LocalTask, Runnable> executor;
@@ -67,6 +68,11 @@ final class LocalTask extends Task {
     this.executor = executor;
     this.request = request;
     this.body = body;
+  }
+
+  /** Lets others run, and returns once this task has been resumed. */
+  void suspend(Stage stage) {
+    stage.pause(this);
   }
 
   boolean isHandler() {

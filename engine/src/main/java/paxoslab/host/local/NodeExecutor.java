@@ -322,7 +322,7 @@ final class NodeExecutor {
     task.spawnedByStatus = false;
     currentTask = null;
     Runnable traceResume = tracer == null ? null : tracer.waits(waitsFor);
-    stage.pause(task); // Other tasks and nodes run until this returns.
+    task.suspend(stage); // Other tasks and nodes run until this returns.
     if (traceResume != null) {
       traceResume.run();
     }
