@@ -40,6 +40,7 @@ import paxoslab.runner.jupiter.LessonFilter;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
 import paxoslab.store.Part;
+import paxoslab.util.LineWrap;
 
 /**
  * The JUnit test class that grades a solution when a student runs {@code mvn test}. It translates
@@ -128,10 +129,9 @@ final class CourseLessons {
       (isGraded || (!namesOneLab() && isBegun(ofTest)) ? ids : notRun).add(test.id());
     }
     if (!notRun.isEmpty()) {
-      String line =
-          "\nYour own tests for other labs didn't run: %s\n"
-              .formatted(ScoredBug.formatTestIds(notRun));
-      MavenOutput.add(root, Section.OWN_TESTS, line, System.out);
+      String line = "Your own tests for other labs didn't run: " + ScoredBug.formatTestIds(notRun);
+      MavenOutput.add(
+          root, Section.OWN_TESTS, "\n" + LineWrap.hangingIndent(2, line) + "\n", System.out);
     }
     if (ids.isEmpty()) {
       return Stream.empty();

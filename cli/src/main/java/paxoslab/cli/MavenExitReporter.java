@@ -12,10 +12,12 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.StringJoiner;
 import org.junit.jupiter.api.Test;
 import paxoslab.cli.MavenOutput.Section;
 import paxoslab.cli.common.Terminal;
+import paxoslab.util.LineWrap;
 
 /**
  * Prints the report of {@code mvn test} after Maven's last line, which would otherwise push it off
@@ -30,11 +32,18 @@ public final class MavenExitReporter {
   public static void main(String[] args) throws IOException {
     Path root = Path.of(args[0]);
     MavenVerdict.reset(root);
-    MavenWarnings.requireJUnit(Test.class.getPackage().getImplementationVersion());
+
     // The Maven daemon doesn't exit after a build, so the hook would not run.
     if (System.getProperties().stringPropertyNames().stream()
         .noneMatch(property -> property.startsWith("mvnd."))) {
       Runtime.getRuntime().addShutdownHook(new Printer(root));
+    }
+    Optional<String> error =
+        MavenWarnings.unusableJUnit(Test.class.getPackage().getImplementationVersion());
+    if (error.isPresent()) {
+      MavenOutput.add(
+          root, Section.GRADE, "\n" + LineWrap.hangingIndent(0, error.get()) + "\n", System.out);
+      MavenVerdict.failBuild(root, "no test ran");
     }
   }
 

@@ -17,14 +17,18 @@ public final class MavenVerdict {
   /** The only argument is the project's directory. */
   public static void main(String[] args) {
     Path root = Path.of(args[0]);
-    if (!hasFailed(root) || Boolean.getBoolean("maven.test.failure.ignore")) {
-      return;
+    if (hasFailed(root) && !Boolean.getBoolean("maven.test.failure.ignore")) {
+      failBuild(root, "some tests failed");
     }
+  }
+
+  /** Ends the build from within Maven's process. */
+  static void failBuild(Path root, String reason) {
     if (!MavenOutput.isDeferred(root)) {
-      throw new IllegalStateException("Some tests failed; see their report."); // A daemon lives on.
+      throw new IllegalStateException(reason + "; see the report"); // A daemon must live on.
     }
     // Maven would answer an exception with seven lines of advice on debugging its plugins.
-    System.out.println("\nBUILD FAILURE: some tests failed");
+    System.out.println("\nBUILD FAILURE: " + reason);
     System.exit(ExitStatus.FAILED);
   }
 

@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import paxoslab.bundle.TreeUpdate;
 import paxoslab.cli.common.CourseFile;
-import paxoslab.cli.common.UserError;
 import paxoslab.lab.Labs;
 import paxoslab.report.TraceFolder;
 import paxoslab.report.WhyFile;
@@ -22,17 +22,18 @@ final class MavenWarnings {
   private MavenWarnings() {}
 
   /**
-   * Rejects a pom that selects an older JUnit, with which Surefire would crash without a reason.
+   * The error for a pom that selects an older JUnit, with which Surefire would crash without a
+   * reason.
    *
    * @param version such as {@code 5.14.5}
    */
-  static void requireJUnit(String version) {
-    if (Integer.parseInt(version.split("\\.")[0]) < MIN_JUNIT) {
-      throw new UserError(
-          ("JUnit %s is selected, but the lab needs %d or later; remove that version from pom.xml"
-                  + " or the command. Tests for JUnit 5 run unchanged")
-              .formatted(version, MIN_JUNIT));
-    }
+  static Optional<String> unusableJUnit(String version) {
+    return Integer.parseInt(version.split("\\.", 2)[0]) >= MIN_JUNIT
+        ? Optional.empty()
+        : Optional.of(
+            ("JUnit %s is selected, but the lab needs %d or later; remove that version from pom.xml"
+                    + " or the command. Tests for JUnit 5 run unchanged.")
+                .formatted(version, MIN_JUNIT));
   }
 
   /**

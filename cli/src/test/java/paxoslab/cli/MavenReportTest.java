@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -46,8 +47,8 @@ import paxoslab.report.QuietPeer;
 import paxoslab.report.Tiny;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
-import paxoslab.runner.OwnLessons;
 import paxoslab.runner.SeedRun;
+import paxoslab.runner.StudentTests;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
@@ -185,11 +186,33 @@ class MavenReportTest {
   }
 
   @Test
-  void ownTestOfAnotherLabIsSkippedWithItsCommand() throws IOException {
-    assertThat(skipMessage()).contains("lab test --only Z01", OwnLessons.SOURCES);
+  void testOfAnotherLabWithoutASourceIsSkippedWithTheFolderForIt() throws IOException {
+    assertThat(skipMessage()).contains("Z01", StudentTests.FOLDER);
+  }
 
-    new Lab(root).solution(OwnLessons.SOURCES, Map.of("Mine.java", "@Lesson(id = \"Z01\")"));
-    assertThat(skipMessage()).contains("lab test --only Z01").doesNotContain(OwnLessons.SOURCES);
+  static class PlainTests {
+    private int instance;
+
+    @BeforeEach
+    void propose(Cluster cluster) {
+      instance += 3;
+      cluster.peer(0).start(instance, "a");
+    }
+
+    @Test
+    void wrongMax(@Peers(1) Cluster cluster) {
+      Assertions.assertEquals(instance + 1, cluster.peer(0).max());
+    }
+  }
+
+  @Test
+  void aPlainTestWithAClusterRunsAfterItsSetupAndGetsALineATraceAndAnExplanation()
+      throws IOException {
+    Events events = play(PlainTests.class, QuietPeer.sources());
+
+    assertThat(message(events)).contains("<4> but was: <3>", "MavenReportTest.java:");
+    assertThat(root.resolve("target/lab/MavenReportTest.PlainTests.wrongMax-1.jsonl")).exists();
+    assertThat(new Lab(root).run("why", "wrongMax")).isZero();
   }
 
   private String skipMessage() throws IOException {

@@ -17,4 +17,11 @@ class MavenWarningsTest {
   void idsThatRunNoTestAreNamed() {
     assertThat(MavenWarnings.ambiguousSelection("B05,AcceptorTest")).contains("B05");
   }
+
+  @Test
+  void onlyAJUnitBefore6IsRejected() {
+    assertThat(MavenWarnings.unusableJUnit("5.14.5")).get().asString().contains("5.14.5");
+    assertThat(MavenWarnings.unusableJUnit("6.0.3")).isEmpty();
+    assertThat(MavenWarnings.unusableJUnit("7.0.0-M1")).isEmpty();
+  }
 }

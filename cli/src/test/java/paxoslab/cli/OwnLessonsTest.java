@@ -15,7 +15,7 @@ import paxoslab.cli.common.Lab;
 import paxoslab.host.GoodPeer;
 import paxoslab.runner.OwnLessons;
 
-/** Covers the tests that a student writes in {@code lessons/src}. */
+/** Covers the tests that an instructor writes in {@code lessons/src}. */
 @Tag("slow")
 class OwnLessonsTest {
   private static final String LESSONS =

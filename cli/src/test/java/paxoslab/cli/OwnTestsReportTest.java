@@ -24,6 +24,8 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import paxoslab.cli.MavenOutput.Section;
+import paxoslab.junit.Cluster;
 import paxoslab.junit.Lesson;
 import paxoslab.junit.Servers;
 import paxoslab.junit.Service;
@@ -87,9 +89,53 @@ class OwnTestsReportTest {
   }
 
   @Test
-  void aRunOfNothingButALabsTestSaysWhichCommandRunsIt() {
+  void aRunOfNothingButATestThatNeedsItsLabSaysWhy() {
     assertThat(run(true, NeedsItsLab.class, Students.class)).doesNotContain("X02");
-    assertThat(run(true, NeedsItsLab.class)).contains("test --only X02");
+    assertThat(run(true, NeedsItsLab.class)).contains("X02", "src/test/java");
+  }
+
+  static class WithoutAnnotation {
+    @Test
+    void forgotten(Cluster cluster) {}
+  }
+
+  @Test
+  void aParameterWithoutItsAnnotationIsExplained() {
+    assertThat(run(true, WithoutAnnotation.class)).contains("forgotten", "@Peers(3) Cluster");
+  }
+
+  static class Passing {
+    @Test
+    void passes() {}
+  }
+
+  /** What Maven prints at its end, if these classes run after a grading. */
+  private String endOfBuild(Section section, Class<?>... classes) throws IOException {
+    MavenExitReporter.Printer printer = new MavenExitReporter.Printer(folder);
+    MavenOutput.add(folder, section, "Total 46\n", System.out);
+    run(true, classes);
+    return printer.takeReport();
+  }
+
+  @Test
+  void ifOnlyOwnTestsFailTheBuildEndsOnTheirTotal() throws IOException {
+    assertThat(endOfBuild(Section.FULL_GRADE, Students.class))
+        .doesNotContain("Total")
+        .endsWith("2 passed, 1 failed\n");
+  }
+
+  @Test
+  void aFailingGradeIsTheOnlyTotal() throws IOException {
+    assertThat(endOfBuild(Section.GRADE, Students.class))
+        .containsSubsequence("Total", "but was: <8>")
+        .doesNotContain("2 passed");
+  }
+
+  @Test
+  void ifAllTestsPassTheBuildEndsOnTheGrade() throws IOException {
+    assertThat(endOfBuild(Section.FULL_GRADE, Passing.class))
+        .endsWith("Total 46\n")
+        .doesNotContain("1 passed");
   }
 
   private OwnTestsReport report(boolean underMaven) {

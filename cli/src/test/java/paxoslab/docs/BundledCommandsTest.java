@@ -30,7 +30,8 @@ class BundledCommandsTest {
   private static final Pattern TESTS = Pattern.compile("(?:--only |-Dtest=)([\\w,]+)");
 
   /** The mention of an option, the command for a clone, the student's own test, and all labs. */
-  private static final Pattern OF_NO_LAB = Pattern.compile("--only$|lab\\.grade|X01|--lab all$");
+  private static final Pattern OF_NO_LAB =
+      Pattern.compile("--only$|lab\\.grade|MyFirstTest|--lab all$");
 
   @TempDir private Path root;
 

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Method;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -343,27 +341,5 @@ class HandoutTest {
 
   private static Optional<String> log(TraceEvent event) {
     return event instanceof TraceEvent.Log line ? Optional.of(line.text()) : Optional.empty();
-  }
-
-  @Test
-  void exampleOfAnOwnTestPassesWithAGoodPeer() throws Exception {
-    String example =
-        Markdown.read(PagesTest.ROOT.resolve("docs/student/writing-tests.md"))
-            .block("java", "class AcceptorTest")
-            .text();
-    Class<?> test =
-        Snippets.load(example, GoodPeer.source()).loadClass("paxoslab.student.AcceptorTest");
-
-    Constructor<?> constructor = test.getDeclaredConstructor();
-    constructor.setAccessible(true);
-    int run = 0;
-    for (Method method : test.getDeclaredMethods()) {
-      if (method.isAnnotationPresent(Test.class)) {
-        method.setAccessible(true);
-        method.invoke(constructor.newInstance());
-        run++;
-      }
-    }
-    assertThat(run).isPositive();
   }
 }

@@ -1,6 +1,5 @@
 package paxoslab.docs;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -86,31 +85,13 @@ final class Snippets {
     }
   }
 
-  /** Compiles whole files; a class of theirs shadows one of the class path. */
-  static ClassLoader load(String... files) {
-    Map<String, String> sources = new LinkedHashMap<>();
-    for (String file : files) {
-      sources.put(nameOf(file), file);
-    }
-    Memory memory = new Memory();
-    problem(sources, memory)
-        .ifPresent(problem -> {
-          throw new AssertionError(problem);
-        });
-    return new Loaded(memory.classes);
-  }
-
   private static Optional<String> problem(Map<String, String> sources) {
-    return problem(sources, new Memory());
-  }
-
-  private static Optional<String> problem(Map<String, String> sources, Memory memory) {
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     DiagnosticCollector<JavaFileObject> found = new DiagnosticCollector<>();
     List<String> options = Javac.options();
     List<JavaFileObject> files = new ArrayList<>();
     sources.forEach((name, text) -> files.add(new Source(name, text)));
-    try (JavaFileManager manager = memory.over(Javac.borrowFileManager(compiler))) {
+    try (JavaFileManager manager = discardingOutput(Javac.borrowFileManager(compiler))) {
       boolean compiled = compiler.getTask(null, manager, found, options, null, files).call();
       return compiled ? Optional.empty() : Optional.of(inWords(found));
     } catch (IOException e) {
@@ -148,46 +129,19 @@ final class Snippets {
     }
   }
 
-  /** Where compiled classes go. */
-  private static final class Memory {
-    private final Map<String, ByteArrayOutputStream> classes = new LinkedHashMap<>();
-
-    JavaFileManager over(JavaFileManager standard) {
-      return new ForwardingJavaFileManager<>(standard) {
-        @Override
-        public JavaFileObject getJavaFileForOutput(
-            Location location, String name, JavaFileObject.Kind kind, FileObject sibling) {
-          ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-          classes.put(name, bytes);
-          URI uri = URI.create("bytes:///" + name.replace('.', '/') + ".class");
-          return new SimpleJavaFileObject(uri, kind) {
-            @Override
-            public OutputStream openOutputStream() {
-              return bytes;
-            }
-          };
-        }
-      };
-    }
-  }
-
-  private static final class Loaded extends ClassLoader {
-    private final Map<String, ByteArrayOutputStream> classes;
-
-    Loaded(Map<String, ByteArrayOutputStream> classes) {
-      super(Snippets.class.getClassLoader());
-      this.classes = classes;
-    }
-
-    @Override
-    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-      ByteArrayOutputStream bytes = classes.get(name);
-      if (bytes == null) {
-        return super.loadClass(name, resolve);
+  private static JavaFileManager discardingOutput(JavaFileManager standard) {
+    return new ForwardingJavaFileManager<>(standard) {
+      @Override
+      public JavaFileObject getJavaFileForOutput(
+          Location location, String name, JavaFileObject.Kind kind, FileObject sibling) {
+        URI uri = URI.create("bytes:///" + name.replace('.', '/') + ".class");
+        return new SimpleJavaFileObject(uri, kind) {
+          @Override
+          public OutputStream openOutputStream() {
+            return OutputStream.nullOutputStream();
+          }
+        };
       }
-      Class<?> loaded = findLoadedClass(name);
-      byte[] code = bytes.toByteArray();
-      return loaded == null ? defineClass(name, code, 0, code.length) : loaded;
-    }
+    };
   }
 }

@@ -89,7 +89,8 @@ abstract class CourseScenario {
 
     assertThat(maven.total()).isEqualTo(new Score(0, pointsOfFirstLab()));
     assertThat(maven.text()).containsSubsequence("First failure", "BUILD FAILURE");
-    assertThat(maven.text()).doesNotContain("Tests run:", "dump files", "--lab", "X01");
+    assertThat(maven.text())
+        .doesNotContain("Tests run:", "dump files", "--lab", "MyFirstTest", "[ERROR]");
     // Maven warns if the user's mirror doesn't serve its list of prefixes.
     assertThat(
             maven

@@ -140,6 +140,7 @@ class MavenOptionsIT {
   @Test
   @Order(8)
   void anInvalidOptionIsExplainedAfterMavensOutput() throws Exception {
+    assertThat(afterMaven("mvn test -Dtest=A01 -Djunit.version=5.14.5")).contains("JUnit 5.14.5");
     assertThat(afterMaven("mvn test -Dtest=A99")).contains("no test A99");
     assertThat(afterMaven("mvn test -Dtest=A01 -Dlab.seeds=many")).contains("-Dlab.seeds=many");
   }
@@ -177,6 +178,6 @@ class MavenOptionsIT {
   /** What a failing build prints below Maven's own last line. */
   private String afterMaven(String command) throws Exception {
     String text = student.run(command).exitsWith(1).text();
-    return text.substring(text.lastIndexOf("[ERROR]"));
+    return text.substring(Math.max(text.lastIndexOf("[ERROR]"), text.lastIndexOf("BUILD FAILURE")));
   }
 }

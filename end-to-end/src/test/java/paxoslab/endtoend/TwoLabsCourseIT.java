@@ -102,7 +102,7 @@ class TwoLabsCourseIT extends CourseScenario {
     student.succeed(
         """
         sed -e 's/^package \\(.*\\);/import \\1.*;/' -e 's/class Election/class Copied/' -e 's/"H0/"X1/' \\
-          labs/multipaxos/tests/ElectionLessons.java >lessons/src/CopiedLessons.java
+          labs/multipaxos/tests/ElectionLessons.java >src/test/java/CopiedLessons.java
         """);
 
     assertThat(student.succeed("mvn test -Dtest=X11").text()).containsPattern("ok +X11");

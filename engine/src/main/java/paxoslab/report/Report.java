@@ -454,6 +454,11 @@ public record Report(
     String note = result.passed() ? "" : note(result, mistakes);
     String points = points(result.earned(), lesson.points());
     int room = WIDTH - 13 - (note.isEmpty() ? 0 : note.length() + 2) - 10;
+    if (!lesson.hasDeclaredId()) {
+      // Its id is long, and it has no points.
+      String name = Brief.fit(lesson.displayName(), room + 15);
+      return "  %s  %s".formatted(mark, name) + (note.isEmpty() ? "" : "  " + note);
+    }
     String title = ("%-" + room + "s").formatted(Brief.fit(lesson.title(), room));
     String row = title + (note.isEmpty() ? "" : "  " + note);
     return "  %s  %-4s %s%10s".formatted(mark, lesson.id(), row, points).stripTrailing();

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.Uncheck;
 import org.junit.jupiter.api.Disabled;
+import paxoslab.lab.DeclaredIds;
 import paxoslab.lab.HarnessCompiler;
 import paxoslab.lab.HarnessCompiler.Compiled;
 import paxoslab.lab.InstalledLab;
@@ -19,6 +21,7 @@ import paxoslab.lab.Labs;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.solution.SolutionException;
 import paxoslab.util.TextDecoder;
+import paxoslab.util.TypedName;
 
 /**
  * A student's simulated tests, which lie among their unit tests in {@code src/test/java}. Only the
@@ -38,6 +41,10 @@ public final class StudentTests {
       Pattern.compile(
           "@(?:\\w+\\.)*(?:Lesson\\b|(?:Peers|Servers)\\s*\\([^)]*\\)\\s*(?:final\\s+)?"
               + "(?:\\w+\\.)*(?:Cluster|Store|Service)\\b)");
+
+  /** Finds the name of a class or method, or the arguments of a {@code @Topic}. */
+  private static final Pattern DECLARED_NAME =
+      Pattern.compile("\\b(?:class\\s+|void\\s+|Topic\\s*(?=\\())(\\w+|\\(.*)");
 
   private final Path root;
   private final Map<Path, String> textByFile;
@@ -73,6 +80,24 @@ public final class StudentTests {
     return files.contains(usualFile)
         ? Optional.of(usualFile)
         : files.stream().filter(file -> declares(file, topLevel)).findFirst();
+  }
+
+  /**
+   * False if this word certainly selects none of the tests, by id, class, method or topic. Nothing
+   * is compiled.
+   */
+  public boolean mayDeclare(String word) {
+    String name = word.strip().replaceFirst("\\*$", "");
+    String idPrefix = name.toUpperCase(Locale.ROOT);
+    String lastPart = name.replaceFirst(".*[.#]", "");
+    return DeclaredIds.inFolder(root.resolve(FOLDER)).stream()
+            .anyMatch(id -> id.startsWith(idPrefix))
+        || filesWithTests().stream()
+            .flatMap(file ->
+                DECLARED_NAME.matcher(Objects.requireNonNull(textByFile.get(file))).results())
+            .flatMap(found -> Stream.of(found.group(1).split("[\",]")))
+            .anyMatch(declared ->
+                TypedName.matches(lastPart, declared) || TypedName.matches(name, declared));
   }
 
   /** True if a file declares a class with this name, whatever its tests are. */

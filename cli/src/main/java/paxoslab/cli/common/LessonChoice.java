@@ -16,6 +16,7 @@ import paxoslab.lab.DeclaredIds;
 import paxoslab.lab.Labs;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
+import paxoslab.runner.StudentTests;
 import paxoslab.runner.TopicNames;
 import paxoslab.store.Assignment;
 import paxoslab.store.LabAssignment;
@@ -56,7 +57,7 @@ public final class LessonChoice {
       }
     }
     if (needsOwn(all, wanted, root)) {
-      all = OwnLessons.merge(all, OwnLessons.load(root));
+      all = OwnLessons.merge(all, ownTestsFor(wanted, root));
     }
     List<List<LessonMethod>> suites = new ArrayList<>(List.of(all));
     for (String lab : isMissing(all, wanted) ? labs(root) : labsBeforePaxos(root, wanted)) {
@@ -71,12 +72,32 @@ public final class LessonChoice {
     Set<LessonMethod> chosen = new HashSet<>();
     for (String word : wanted) {
       List<String> alone = List.of(word);
-      chosen.addAll(
-          of(
-              suites.stream().filter(suite -> !isMissing(suite, alone)).findFirst().orElse(known),
-              alone));
+      List<LessonMethod> suite =
+          suites.stream()
+              .filter(tests -> !isMissing(tests, alone))
+              .findFirst()
+              .orElseThrow(() -> unknown(word, known, root));
+      chosen.addAll(of(suite, alone));
     }
     return wanted.isEmpty() ? all : known.stream().filter(chosen::contains).toList();
+  }
+
+  /** An error in the student's tests must not block a selection that can't mean any of them. */
+  private static List<LessonMethod> ownTestsFor(List<String> wanted, Path root) {
+    return wanted.stream().anyMatch(StudentTests.in(root)::mayDeclare)
+        ? OwnLessons.load(root)
+        : OwnLessons.ofCourse(root, Labs.courseFile(root));
+  }
+
+  private static UserError unknown(String word, List<LessonMethod> known, Path root) {
+    StudentTests studentTests = StudentTests.in(root);
+    String className = word.strip().split("[.#]", 2)[0];
+    if (studentTests.hasClass(className)) {
+      return new UserError(
+          "%s is no simulated test; run unit tests with mvn test -Dtest=%s"
+              .formatted(word.strip(), className));
+    }
+    return none(OwnLessons.merge(known, studentTests.load()), asShown(word));
   }
 
   private static boolean needsOwn(List<LessonMethod> builtIn, List<String> wanted, Path root) {
@@ -141,7 +162,7 @@ public final class LessonChoice {
       all =
           OwnLessons.merge(
               all,
-              OwnLessons.load(root).stream()
+              ownTestsFor(wanted, root).stream()
                   .filter(own -> Assignment.of(own).sharesSolutionWith(asked))
                   .toList());
     }
@@ -201,6 +222,7 @@ public final class LessonChoice {
   /** Such as {@code A01–A12, B01–B20}: the first and the last of the ids with the same letter. */
   private static String ids(List<LessonMethod> all) {
     return all.stream()
+        .filter(LessonMethod::hasDeclaredId)
         .map(LessonMethod::id)
         .collect(Collectors.groupingBy(id -> id.charAt(0), TreeMap::new, Collectors.toList()))
         .values()

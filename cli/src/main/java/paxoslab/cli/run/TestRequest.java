@@ -72,8 +72,8 @@ record TestRequest(
   }
 
   /**
-   * False if all selected tests are from {@code lessons/src}. Such a round doesn't replace the
-   * saved results and points.
+   * False if all selected tests are the user's own. Such a round doesn't replace the saved results
+   * and points.
    */
   boolean isGraded() {
     return !tests().stream().allMatch(LessonMethod::isOwn);

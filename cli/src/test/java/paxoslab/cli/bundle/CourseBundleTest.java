@@ -111,8 +111,8 @@ class CourseBundleTest {
         .contains("labs/raft/rules.md", "labs/counter/rules.md", ExampleLesson.FILE)
         .doesNotContain("docs/student/rules.md", STUBS + "PaxosPeer.java", STUBS + "KvServer.java");
     assertThat(files.keySet())
-        .filteredOn(path -> path.endsWith("MyRaftLessons.java"))
-        .containsExactly("lessons/src/MyRaftLessons.java");
+        .filteredOn(path -> path.endsWith("MyRaftTest.java"))
+        .containsExactly("src/test/java/MyRaftTest.java");
     assertThat(files.get("labs/kv/handout.md")).contains(Base.OWN.describe("Raft"));
     assertThat(files.get("CHANGELOG.md"))
         .contains("(labs/shards/handout.md)")

@@ -38,10 +38,10 @@ class ExampleLessonTest {
       Files.writeString(
           file, ExampleLesson.generate(installed, LessonMethod.of(installed)).orElseThrow());
 
-      assertThat(lab.run("test", "--only", "X01", "--solution", "reference"))
+      assertThat(lab.run("test", "--only", "MyFirstTest", "--solution", "reference"))
           .as(name + ": " + lab.err() + lab.out())
           .isZero();
-      assertThat(lab.out()).contains("X01  A client is cut off while it waits");
+      assertThat(lab.out()).contains("ok    MyFirstTest.clientIsCutOffWhileItWaits");
     }
   }
 }

@@ -46,17 +46,18 @@ class CourseLabsTest {
     Path paxos = root.resolve(ExampleLesson.FILE);
     Files.createDirectories(paxos.getParent());
     Files.copy(PROJECT.resolve(ExampleLesson.FILE), paxos);
+    String method = "lateProposerAdoptsTheChosenValue";
     String example = ExampleLesson.generate(lock.lab(), lock.lessons()).orElseThrow();
     Files.writeString(
-        paxos.resolveSibling("Locks.java"),
-        example.replace("MyLessons", "Locks").replace("X01", "X02"));
+        paxos.resolveSibling("LockTest.java"),
+        example.replace("MyFirstTest", "LockTest").replace("clientIsCutOffWhileItWaits", method));
 
-    assertThat(LessonChoice.of(root, List.of("X")))
+    assertThat(LessonChoice.of(root, List.of(method)))
         .extracting(LessonMethod::id)
-        .containsExactly("X01", "X02");
-    assertThat(LessonChoice.of(lock, root, List.of("X"), OptionSyntax.LAUNCHER))
+        .containsExactly("LockTest." + method, "MyFirstTest." + method);
+    assertThat(LessonChoice.of(lock, root, List.of(method), OptionSyntax.LAUNCHER))
         .extracting(LessonMethod::id)
-        .containsExactly("X02");
+        .containsExactly("LockTest." + method);
   }
 
   @Test

@@ -12,6 +12,7 @@
     <!-- The grader compiles your code as Java 25, whatever your JDK is and whatever this says. -->
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <!-- 6 or later, which also runs tests that were written for JUnit 5. -->
     <junit.version>@junit@</junit.version>
     <!-- Which graded tests "mvn test" runs, and which of your own. -->
     <lab.tests>**/CourseLessons.java</lab.tests>
@@ -156,7 +157,7 @@
           <arguments>
             <argument>${project.basedir}</argument>
           </arguments>
-          <classpathScope>compile</classpathScope>
+          <classpathScope>test</classpathScope>
           <cleanupDaemonThreads>false</cleanupDaemonThreads>
         </configuration>
         <executions>
@@ -220,6 +221,20 @@
             <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution>
+                <!-- Reports print MyTest.method, which Surefire calls MyTest#method. -->
+                <id>test-methods</id>
+                <goals>
+                  <goal>regex-property</goal>
+                </goals>
+                <configuration>
+                  <name>lab.selection</name>
+                  <value>${test}</value>
+                  <regex>([A-Z]\w*)\.(?!java\b|class\b)(?=[a-z])</regex>
+                  <replacement>$1#</replacement>
+                  <failIfNoMatch>false</failIfNoMatch>
+                </configuration>
+              </execution>
+              <execution>
                 <id>test-ids</id>
                 <goals>
                   <goal>regex-properties</goal>
@@ -228,13 +243,13 @@
                   <regexPropertySettings>
                     <regexPropertySetting>
                       <name>lab.selectedIds</name>
-                      <value>${test}</value>
+                      <value>${lab.selection}</value>
                       <regex>^(?!${lab.ids}$).*</regex>
                       <failIfNoMatch>false</failIfNoMatch>
                     </regexPropertySetting>
                     <regexPropertySetting>
                       <name>lab.selectedClasses</name>
-                      <value>${test}</value>
+                      <value>${lab.selection}</value>
                       <regex>^${lab.ids}$</regex>
                       <failIfNoMatch>false</failIfNoMatch>
                     </regexPropertySetting>
