@@ -76,18 +76,24 @@ final class CatchUpFinder {
         : Optional.of(new StateChange.CaughtUp(caughtUpAt, server, missed));
   }
 
-  /** The chosen positions after the last one that the server has, in ascending order. */
+  /**
+   * The chosen positions after the last one that the server has learned, in ascending order. Empty
+   * if it has all their values, and only waits for the news that they are chosen.
+   */
   private List<Integer> missedPositions(int event, int server) {
     List<Integer> missed = new ArrayList<>();
+    boolean lacksValue = false;
     for (Map.Entry<Integer, Integer> chosen : chosenAt.descendingMap().entrySet()) {
       if (chosen.getValue() < event) {
-        if (!protocol.logCell(event, server, chosen.getKey()).isEmpty()) {
+        Cell cell = protocol.logCell(event, server, chosen.getKey());
+        if (cell.decided()) {
           break;
         }
+        lacksValue |= cell.isEmpty();
         missed.add(chosen.getKey());
       }
     }
-    return List.copyOf(missed.reversed());
+    return lacksValue ? List.copyOf(missed.reversed()) : List.of();
   }
 
   private int nextCrash(int event, int server) {

@@ -3,9 +3,6 @@ package paxoslab.visualizer.chapters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
-import paxoslab.util.Phrases;
 import paxoslab.visualizer.chapters.ProgressClauses.Clause;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
@@ -23,25 +20,20 @@ public record ChapterText(String sentence, List<String> remainder) {
   static ChapterText of(Chapter chapter, Timeline run, List<FaultPeriod> periods) {
     FaultClauses faults = new FaultClauses(run, chapter, periods);
     WaitingClauses waiting = new WaitingClauses(run, chapter);
-    List<String> parts = new ArrayList<>();
-    faults.opening().ifPresent(parts::add);
-    UnaryOperator<String> withFaults = parts.isEmpty() ? faults::qualify : UnaryOperator.identity();
-    Optional<String> leaderless = parts.isEmpty() ? waiting.beforeElection() : Optional.empty();
-    leaderless.ifPresent(parts::add);
-
     List<Clause> remainder = new ArrayList<>(new ProgressClauses(run, chapter).all());
-    int room = MAX_LENGTH - withFaults.apply(String.join("; ", parts)).length();
     boolean advances = remainder.stream().anyMatch(clause -> !isIncidental(clause.change()));
-    Optional<String> wait = advances ? Optional.empty() : waiting.atEnd(remainder.isEmpty());
-    if (wait.isPresent()) {
-      parts.add(wait.get());
-    } else if (!remainder.isEmpty()) {
-      parts.add((leaderless.isPresent() ? "then " : "") + takeMain(remainder, room));
-    } else if (parts.isEmpty()) {
-      parts.add(withoutChange(chapter, run));
+    Optional<String> progress = advances ? Optional.empty() : waiting.atEnd(remainder.isEmpty());
+    if (progress.isEmpty() && !remainder.isEmpty()) {
+      String wait =
+          chapter.changes(StateChange.OfFault.class).isEmpty()
+              ? waiting.beforeElection().map(clause -> clause + " until ").orElse("")
+              : "";
+      int room = MAX_LENGTH - faults.surround(Optional.of(wait)).length();
+      // Only the election itself can follow "until".
+      progress = Optional.of(wait + takeMain(remainder, wait.isEmpty() ? room : 0));
     }
     return new ChapterText(
-        Wording.asHeadline(withFaults.apply(String.join("; ", parts))),
+        Wording.asHeadline(faults.surround(progress)),
         remainder.stream().map(Clause::text).toList());
   }
 
@@ -65,15 +57,5 @@ public record ChapterText(String sentence, List<String> remainder) {
     return change instanceof StateChange.Preempted
         || change instanceof StateChange.Forgotten
         || change instanceof StateChange.Compacted;
-  }
-
-  private static String withoutChange(Chapter chapter, Timeline run) {
-    long messages =
-        IntStream.rangeClosed(chapter.span().first(), chapter.span().last())
-            .filter(event -> run.carries(event) != null)
-            .count();
-    return messages == 0
-        ? "nothing is sent"
-        : "the nodes send " + Phrases.count(messages, "message");
   }
 }

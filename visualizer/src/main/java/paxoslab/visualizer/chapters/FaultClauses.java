@@ -11,8 +11,9 @@ import paxoslab.topology.InjectedFault;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
 
-/** Words the faults of a chapter: those that open it, or else those under which it passes. */
+/** Words the faults of a chapter: how they change, or else under which ones it passes. */
 final class FaultClauses {
   /** More clauses about faults would bury the chapter's progress. */
   private static final int MAX_CLAUSES = 2;
@@ -33,11 +34,37 @@ final class FaultClauses {
             .toList();
   }
 
-  /** Such as {@code s1 crashes}, if the faults change before anything else does. */
-  Optional<String> opening() {
+  /** Adds the faults to the clause about the chapter's other changes, which may be empty. */
+  String surround(Optional<String> progress) {
+    List<String> changes = changes();
+    List<StateChange> all = chapter.changes();
+    int count = chapter.changes(StateChange.OfFault.class).size();
+    if (areFaults(all.subList(0, count)) && join(changes).isPresent()) {
+      return join(changes).get() + progress.map("; "::concat).orElse("");
+    } else if (changes.size() != 1 || progress.isEmpty()) {
+      return qualify(progress.orElseGet(this::withoutProgress));
+    }
+    boolean comeLast = areFaults(all.subList(all.size() - count, all.size()));
+    return progress.get() + (comeLast ? "; then " : "; meanwhile ") + changes.getFirst();
+  }
+
+  private static boolean areFaults(List<StateChange> changes) {
+    return changes.stream().allMatch(StateChange.OfFault.class::isInstance);
+  }
+
+  private String withoutProgress() {
+    return Protocol.of(run)
+        .logTerms()
+        .filter(_ -> !run.hasGroups())
+        .map(terms -> "nothing new is " + terms.chosenLabel())
+        .orElse("no operation completes");
+  }
+
+  /** Clauses such as {@code s1 crashes}; none if the faults don't change, or must be counted. */
+  private List<String> changes() {
     List<StateChange.OfFault> changes = chapter.changes(StateChange.OfFault.class);
-    if (changes.isEmpty() || !chapter.changes().get(changes.size() - 1).equals(changes.getLast())) {
-      return Optional.empty();
+    if (changes.isEmpty()) {
+      return List.of();
     }
     List<InjectedFault> begun = new ArrayList<>();
     List<InjectedFault> ended = new ArrayList<>();
@@ -47,8 +74,8 @@ final class FaultClauses {
         case StateChange.FaultEnded(_, InjectedFault fault) -> ended.add(fault);
       }
     }
-    if (byKind(begun).getOrDefault(FaultKind.PARTITION, List.of()).size() > 1) {
-      return Optional.empty();
+    if (repeats(begun) || repeats(ended)) {
+      return List.of();
     }
     ended.removeIf(
         fault -> isReplaced(fault, begun) || isMoot(fault, changes.getFirst().event() - 1));
@@ -60,7 +87,16 @@ final class FaultClauses {
     List<String> clauses = new ArrayList<>(tell(FaultKind.Stage.ENDS, ended));
     clauses.addAll(tell(FaultKind.Stage.BEGINS, begun));
     clauses.addAll(tell(FaultKind.Stage.BEGINS_AND_ENDS, brief));
-    return join(clauses);
+    return clauses;
+  }
+
+  /** True for two partitions, or two like faults of one node, which a list of names would hide. */
+  private static boolean repeats(List<InjectedFault> some) {
+    return some.stream()
+            .map(fault -> List.of(FaultKind.of(fault), fault.start().peer()))
+            .distinct()
+            .count()
+        < some.size();
   }
 
   /** True for a partition that only cuts off servers that are down after an event. */
@@ -93,7 +129,7 @@ final class FaultClauses {
    * Adds the faults to a clause, as in {@code while s1 is down, …} or {@code …, during 3
    * partitions}.
    */
-  String qualify(String clause) {
+  private String qualify(String clause) {
     if (faults.isEmpty()) {
       return clause;
     }
@@ -113,14 +149,10 @@ final class FaultClauses {
     if (byKind.size() > MAX_CLAUSES) {
       return faults.size() + " faults";
     }
-    String counts =
-        Phrases.joinWithAnd(
-            byKind.entrySet().stream()
-                .map(kind -> kind.getKey().count(kind.getValue().size()))
-                .toList());
-    return faults.size() == 1 && faults.getFirst() instanceof InjectedFault.OfNode fault
-        ? counts + " of " + run.laneName(fault.start().peer())
-        : counts;
+    return Phrases.joinWithAnd(
+        byKind.entrySet().stream()
+            .map(kind -> kind.getKey().count(kind.getValue().size()))
+            .toList());
   }
 
   private List<String> tell(FaultKind.Stage stage, List<InjectedFault> some) {

@@ -53,7 +53,8 @@ enum FaultKind {
         faults.stream().map(fault -> fault.start().peer()).distinct().sorted().toList();
     boolean isOne = (this == CLOG || this == ONE_WAY_CUT ? faults.size() : lanes.size()) == 1;
     String nodes = NodeNames.of(lanes, run);
-    String are = (isOne ? " is " : " are ") + (stage == Stage.BEGINS_AND_ENDS ? "briefly " : "");
+    String are =
+        (isOne ? " is " : " are ") + (stage == Stage.BEGINS_AND_ENDS ? "for a while " : "");
     return switch (this) {
       case CRASH ->
           switch (stage) {
@@ -72,7 +73,7 @@ enum FaultKind {
             case BEGINS, HOLDS ->
                 sides(Cut.of((InjectedFault.CutLinks) faults.getLast(), run), run);
             case ENDS -> "the partition heals";
-            case BEGINS_AND_ENDS -> "the network is briefly split";
+            case BEGINS_AND_ENDS -> "the network splits and heals";
           };
     };
   }

@@ -9,7 +9,6 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.trace.Header;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -86,10 +85,14 @@ final class ProgressClauses {
     boolean isVerb = role.predicate().equals(role.leaderTitle());
     String title =
         isVerb ? "leader in " + role.epochName() + " " + role.epoch() : role.leaderTitle();
-    String clause = run.laneName(last.server()) + " becomes " + title;
-    return changes.size() == 1
-        ? clause
-        : clause + ", as the last of " + changes.size() + " leaders";
+    String leader = run.laneName(last.server());
+    if (changes.size() == 1) {
+      return leader + " becomes " + title;
+    } else if (changes.size() == 2 && changes.getFirst().server() != last.server()) {
+      return "%s takes over, and then %s becomes %s"
+          .formatted(run.laneName(changes.getFirst().server()), leader, title);
+    }
+    return "in the last of %d elections, %s becomes %s".formatted(changes.size(), leader, title);
   }
 
   private String choices(List<StateChange.Chosen> changes) {
@@ -139,7 +142,7 @@ final class ProgressClauses {
       return Phrases.count(changes.size(), "operation") + " complete";
     }
     TimelineOperation only = changes.getFirst().operation();
-    return run.laneName(only.client()) + " completes " + only.text(Wording.LABEL_VALUE);
+    return run.laneName(only.client()) + " completes " + only.textWithResult(run);
   }
 
   private String preemptions(List<StateChange.Preempted> changes) {

@@ -124,10 +124,9 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
 
   private NodeState server(int lane) {
     NodeState node = Protocol.of(run).node(last(), lane, instance());
+    String role = Protocol.of(run).drawsVoteBoxes() || tellsRole(node) ? node.role() : "";
     String caption =
-        faultOf(lane)
-            .orElseGet(
-                () -> Protocol.of(run).drawsVoteBoxes() || tellsRole(node) ? node.role() : "");
+        faultOf(lane).map(fault -> node.leads() ? role + ", but " + fault : fault).orElse(role);
     return new NodeState(
         node.state(), caption, node.epoch(), node.leads(), node.down(), node.log());
   }

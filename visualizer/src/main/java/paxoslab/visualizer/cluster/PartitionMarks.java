@@ -18,9 +18,9 @@ import paxoslab.visualizer.playback.protocol.NodeState;
  * communicate, a bar across a single cut link, and the sides of a partition.
  *
  * <p>Each side but the largest gets a tinted background. If there are two sides and a straight line
- * separates them, that line is their border. Otherwise each tinted side, or each of three or more,
- * gets a <em>fence</em>, an outline around its nodes, so that any partition can be drawn without
- * moving a node. A lane is a node's index.
+ * separates them, that line is their border. Otherwise each tinted side gets a <em>fence</em>, an
+ * outline around its nodes, so that any partition can be drawn without moving a node. A lane is a
+ * node's index.
  */
 final class PartitionMarks {
   /** The strength of the darkest side's tint. The side with the most servers has none. */
@@ -82,6 +82,13 @@ final class PartitionMarks {
         Comparator.comparing(side -> -side.stream().filter(lane -> !run.isClient(lane)).count()));
   }
 
+  /** True if even the largest of three or more sides is too small to pass for the background. */
+  private boolean isScattered() {
+    return sides.size() > 2
+        && 2 * sides.getFirst().stream().filter(lane -> !run.isClient(lane)).count()
+            <= run.peerLanes().size();
+  }
+
   private List<Integer> nodesOnAnySide() {
     return sides.stream().flatMap(List::stream).toList();
   }
@@ -106,7 +113,7 @@ final class PartitionMarks {
         .or(() -> findStraightBorder(nodesOnAnySide()))
         .ifPresentOrElse(
             this::drawStraightBorder,
-            () -> sides.stream().skip(sides.size() > 2 ? 0 : 1).forEach(this::drawFence));
+            () -> sides.stream().skip(isScattered() ? 0 : 1).forEach(this::drawFence));
     // Link each pair of running servers that share a replica group and a side.
     for (int a : run.peerLanes()) {
       for (int b : run.peerLanes()) {
