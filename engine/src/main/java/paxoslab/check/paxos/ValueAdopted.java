@@ -73,7 +73,7 @@ final class ValueAdopted extends Monitor {
       evidence.add(startDuring(round, value));
     }
     String text =
-        "The promises require %s for instance %d: %s accepted it at ballot %d. But %s sends accept %d with %s"
+        "The promises require %s for instance %d: %s accepted it at ballot %d. But %s sends accept %d with %s%s"
             .formatted(
                 Brief.beside(highest.va(), value),
                 args.seq(),
@@ -81,7 +81,8 @@ final class ValueAdopted extends Monitor {
                 highest.na(),
                 name(send.from()),
                 args.n(),
-                Brief.beside(value, highest.va()));
+                Brief.beside(value, highest.va()),
+                lowerReport(known, value));
     String other = highest.at() == own.at() ? otherReading(round, own) : "";
     // Where it asked the others, it should have asked itself.
     Location where = other.isEmpty() || !round.ownPromise.isUnasked() ? send.at() : round.beganAt;
@@ -103,6 +104,17 @@ final class ValueAdopted extends Monitor {
         step(send, "sends accept %d with %s", args.n(), Brief.beside(value, highest.va()))
             .followedBy(other)
             .followedBy(why));
+  }
+
+  /** Says that the proposer picked the wrong one of the reported values; else empty. */
+  private String lowerReport(List<Round.PromiseGot> promises, Value value) {
+    return promises.stream()
+        .filter(promise -> promise.na() >= 0 && value.equals(promise.va()))
+        .max(Comparator.comparingInt(Round.PromiseGot::na))
+        .map(promise ->
+            ", which %s accepted at the lower ballot %d"
+                .formatted(name(promise.acceptor()), promise.na()))
+        .orElse("");
   }
 
   /**

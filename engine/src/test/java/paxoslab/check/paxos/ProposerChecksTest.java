@@ -147,7 +147,8 @@ class ProposerChecksTest {
     run.prepare(0, 0, 6, 1, "a").prepare(0, 1, 6, 2, "b").sendAccept(0, 0, 6, "a");
 
     assertThat(only("value-adopted").text())
-        .endsWith(": p1 accepted it at ballot 2. But p0 sends accept 6 with \"a\".");
+        .endsWith(
+            ": p1 accepted it at ballot 2. But p0 sends accept 6 with \"a\", which p0 accepted at the lower ballot 1.");
     assertThat(only("value-adopted").cause()).isNull();
   }
 
