@@ -215,6 +215,7 @@ class LeadingFactTest {
 
     Finding finding = problem.finding();
     assertThat(finding.cause()).isEqualTo(Cause.UNWRITTEN);
+    assertThat(finding.text()).startsWith(finding.symptom()).doesNotContain("Then");
     assertThat(finding.facts().recovery().reads()).contains("done0", "done1", "done2");
     assertThat(rows(problem, "read, but missing.*"))
         .singleElement()

@@ -234,7 +234,7 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
           case WRONG_ANSWER -> finding.followedBy(text);
           case PROGRESS -> prepend(text, finding);
           default ->
-              finding.saying(text + ". Then " + finding.sentence().withFullStop(), finding.steps());
+              finding.saying(text + ". " + finding.sentence().withFullStop(), finding.steps());
         };
     return extended
         .headed(text, "Two operations have the same opId")

@@ -183,8 +183,13 @@ public record DiskReadSearch(FailedRun run, Restart restart, Map<String, Read> r
         new Finding.Step(
                 restart.id(), "%s read %s, which it had never written".formatted(peer(), name))
             .blamed(true));
+    String cause = "%s. So its min() fell below %d.".formatted(fact, min.number());
+    // The symptom may begin with a reply from before the crash.
+    boolean symptomBeginsEarlier = steps.stream().anyMatch(step -> step.event() < restart.id());
     String text =
-        "%s. So its min() fell below %d. Then %s".formatted(fact, min.number(), finding.symptom());
+        symptomBeginsEarlier
+            ? finding.symptom() + " In between, " + cause
+            : cause + " Then " + finding.symptom();
     List<Integer> evidence = new ArrayList<>(finding.evidenceWith(Stream.of(restart.id())));
     evidence.removeAll(writes);
     return finding
