@@ -59,6 +59,9 @@ final class CauseRanking {
           // A task waits for something that its own peer never completes; no message can help.
           candidate(missedDeadline(), run -> run.state.findStuckTask()),
 
+          // A peer has violated a safety rule, for example by forgetting what a server still needs.
+          candidate(violates(StoreRules.KV_PROGRESS), StoppedRun::blameEarlierSafetyViolation),
+
           // ---- Peers try, but nothing is decided.
 
           // A peer has forgotten the instance, and others need it.

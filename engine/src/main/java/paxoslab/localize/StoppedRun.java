@@ -20,6 +20,7 @@ import paxoslab.diagnose.service.WaitChain;
 import paxoslab.rules.Cause;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
+import paxoslab.rules.SafetyRules;
 import paxoslab.trace.Facts.Budget;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -154,6 +155,14 @@ final class StoppedRun {
                 .flatMap(index::request)
                 .filter(send -> Messages.seq(send.msg()) == instance)
                 .isPresent());
+  }
+
+  /** Makes the first violation of a safety rule that the test only notes the cause of a stall. */
+  Optional<Finding> blameEarlierSafetyViolation() {
+    return state.findings().stream()
+        .filter(earlier -> SafetyRules.BUILT_IN.contains(earlier.ruleId()))
+        .findFirst()
+        .map(this::causedBy);
   }
 
   /** Makes the first relevant earlier finding of this rule the cause of the violation. */

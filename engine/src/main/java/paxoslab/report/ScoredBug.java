@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Hints;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.RuleEntry;
+import paxoslab.rules.SafetyRules;
+import paxoslab.rules.Severity;
 import paxoslab.runner.LessonMethod;
 import paxoslab.trace.Finding;
 import paxoslab.util.Phrases;
@@ -115,6 +118,18 @@ public interface ScoredBug {
     return isUnwritten() || finding().violates(HostRules.EXCEPTION_ESCAPED);
   }
 
+  /** True if it violates a safety rule or a lab's invariant, or stalls because it did. */
+  private boolean violatesSafety() {
+    Finding finding = finding();
+    boolean violatesInvariant =
+        finding.isDeclared()
+            && finding.severity() == Severity.HARD
+            && finding.kind() != Finding.Kind.EXPECTATION;
+    return violatesInvariant
+        || SafetyRules.BUILT_IN.contains(
+            finding.causingRule().map(RuleEntry::id).orElse(finding.ruleId()));
+  }
+
   /** Puts first the bugs whose cause is most certain, and among those the shortened runs. */
   static Comparator<ScoredBug> bestExplainedFirst() {
     return Comparator.comparing((ScoredBug bug) -> Certainty.of(bug.finding()))
@@ -150,7 +165,8 @@ public interface ScoredBug {
   /**
    * Sorts bugs in the order in which to fix them. Unimplemented code comes last, unless the first
    * test needs it. Earlier steps come first, because later ones build on them. Within a step,
-   * exceptions come first, then the best-explained bugs, then those that cost most.
+   * exceptions come first, then the best-explained bugs, then those that cost most. But a safety
+   * violation precedes the stalls, which may follow from it.
    *
    * @param steps the step of each test, as {@link #stepsByTest} returns it
    */
@@ -164,7 +180,25 @@ public interface ScoredBug {
             .thenComparing(bug -> !bug.stopsCode())
             .thenComparing(bestExplainedFirst())
             .thenComparingInt(bug -> -bug.lost());
-    return bugs.stream().sorted(order).toList();
+    List<M> sorted = new ArrayList<>();
+    for (M bug : bugs.stream().sorted(order).toList()) {
+      sorted.add(insertionIndex(bug, sorted, steps), bug);
+    }
+    return List.copyOf(sorted);
+  }
+
+  /** A safety violation goes before the stalls of its step, and any other bug to the end. */
+  private static int insertionIndex(
+      ScoredBug bug, List<? extends ScoredBug> earlier, Map<String, Integer> steps) {
+    for (int i = 0; bug.violatesSafety() && i < earlier.size(); i++) {
+      ScoredBug other = earlier.get(i);
+      if (other.step(steps) == bug.step(steps)
+          && other.finding().isStall()
+          && !other.violatesSafety()) {
+        return i;
+      }
+    }
+    return earlier.size();
   }
 
   /** Such as {@code 3 problems cost 190 of 760 points in 27 tests.}; empty if there are none. */

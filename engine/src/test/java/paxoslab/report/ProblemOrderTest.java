@@ -75,6 +75,24 @@ class ProblemOrderTest {
   }
 
   @Test
+  void safetyViolationComesBeforeABetterExplainedStallOfItsTopic() {
+    Finding stall = DIAGNOSED.with(DIAGNOSED.facts().withWaited(1)).proved();
+    Finding stallAfterViolation =
+        finding("min-progress", "It lies.", "P.java:7")
+            .causedBy(finding("done-honest", "Lie.", "P.java:7"));
+    Finding waste = finding("rpc-budget", "Too many.", "P.java:8");
+
+    assertThat(describedTests(grading(fails("K01", stall), fails("K02", DETECTED))))
+        .containsExactly("K02", "K01");
+    assertThat(describedTests(grading(fails("K01", stall), fails("K02", stallAfterViolation))))
+        .containsExactly("K02", "K01");
+    assertThat(describedTests(grading(fails("K01", stall), fails("K02", waste))))
+        .containsExactly("K01", "K02");
+    assertThat(describedTests(grading(fails("K01", stall), fails("L01", DETECTED))))
+        .containsExactly("K01", "L01");
+  }
+
+  @Test
   void bestExplainedTestDescribesItsProblem() {
     LessonResult plain = fails("K01", DETECTED);
     LessonResult shortRun = shortened(fails("K02", DETECTED));
