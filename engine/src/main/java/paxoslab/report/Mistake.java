@@ -13,6 +13,7 @@ import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Hints;
 import paxoslab.diagnose.RunFaults;
 import paxoslab.localize.BugKey;
+import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.runner.LessonMethod;
@@ -175,7 +176,9 @@ record Mistake(
     List<String> notes = new ArrayList<>();
     onBase.apply(lessons.stream().map(LessonResult::lesson).toList()).ifPresent(notes::add);
     ownTest().ifPresent(notes::add);
-    if (lessons.stream().allMatch(failed -> ScoredBug.needsSecondStep(failed.lesson()))) {
+    // That step adds the retries. Any other failure of these tests is a bug in the code so far.
+    if (finding.hasCause(Cause.GAVE_UP)
+        && lessons.stream().allMatch(failed -> ScoredBug.needsSecondStep(failed.lesson()))) {
       notes.add(
           first.lesson().id() + " passes only with the step \"Competing proposers\" (handout §7).");
     }
