@@ -280,7 +280,9 @@ class HandoutTest {
               l -> Optional.of(trace),
               Hints.FULL,
               new CodeLines(flawed.sources()))
-          .failure(new LessonResult(lesson, List.of(run), runner.shrink(lesson, run)));
+          .failure(
+              runner.withSeenValues(
+                  new LessonResult(lesson, List.of(run), runner.shrink(lesson, run))));
     }
   }
 

@@ -96,6 +96,10 @@ public final class ChildHosts implements HostFactory {
     return hosts;
   }
 
+  Jail jail() {
+    return jail;
+  }
+
   public int startedChildren() {
     return startedChildren;
   }

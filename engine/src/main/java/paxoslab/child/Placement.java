@@ -1,6 +1,7 @@
 package paxoslab.child;
 
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.host.CarrierPool;
@@ -24,6 +25,18 @@ public sealed interface Placement {
   /** A child JVM. Its jail is chosen on first use, because that starts a process. */
   static Placement inChild(Supplier<Jail> jailChoice) {
     return new Child(jailChoice);
+  }
+
+  /**
+   * Where a factory's hosts run. Empty for any other factory than those of {@link #hosts}, such as
+   * the class grader's, because its extra checks would be left out.
+   */
+  static Optional<Placement> of(HostFactory factory) {
+    return switch (factory) {
+      case LocalHosts _ -> Optional.of(THIS_JVM);
+      case ChildHosts hosts -> Optional.of(inChild(hosts::jail));
+      default -> Optional.empty();
+    };
   }
 
   /** As {@link SolutionFinder#compile}. */

@@ -89,6 +89,14 @@ public final class Debugger {
     return Collections.unmodifiableMap(sources);
   }
 
+  Trace trace() {
+    return trace;
+  }
+
+  boolean hasChangedCode() {
+    return debuggee.changed();
+  }
+
   /** The notices that apply to all nodes. */
   public List<DebugNotice> notices() {
     List<DebugNotice> notices = new ArrayList<>();

@@ -7,6 +7,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.Explanation;
 import paxoslab.rules.Cause;
@@ -14,6 +16,7 @@ import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
+import paxoslab.rules.ViolationCause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.Trace;
@@ -61,9 +64,17 @@ final class FailingStepSearch {
           withLine(new Position(failure.peer(), NodeStep.TWIN_CHECK, /* line= */ null));
       return new FailingStep(twinCheck, List.of(), /* restore= */ null, /* arbitrary= */ false);
     }
-    Optional<Position> found =
-        isTimeUp(event) ? lastEvidence(blamed.node()) : Optional.of(traceResultToServer(blamed));
-    Position position = withLine(moveToQuotedLine(moveToStudentCode(found.orElse(blamed))));
+    Optional<Position> stalled = isUnexplainedStall() ? stalledStep() : Optional.empty();
+    Optional<Position> found = stalled;
+    if (stalled.isEmpty()) {
+      found =
+          isTimeUp(event) ? lastEvidence(blamed.node()) : Optional.of(traceResultToServer(blamed));
+    }
+    Position position =
+        withLine(
+            stalled.isPresent()
+                ? stalled.get()
+                : moveToQuotedLine(moveToStudentCode(found.orElse(blamed))));
     Place line = position.line();
     List<String> fields =
         line == null
@@ -75,6 +86,83 @@ final class FailingStepSearch {
                 .toList();
     return new FailingStep(
         position, fields, lastRestore(position), /* arbitrary= */ found.isEmpty());
+  }
+
+  /** The reported line, and those that the report quotes beside it with a reason. */
+  Set<Place> namedLines() {
+    return Stream.concat(
+            debugger.failingLine().stream(),
+            failure.origin().notes().stream().flatMap(note -> note.line().place().stream()))
+        .collect(Collectors.toSet());
+  }
+
+  /** The task that a stall is about; empty for any other violation, or if no such task waits. */
+  Optional<WaitingTask> waitingTask() throws DebugException {
+    if (!isUnexplainedStall()) {
+      return Optional.empty();
+    }
+    Recording recording = debugger.record(failure.peer());
+    if (!recording.covers(trace.events().getLast().id())) {
+      return Optional.empty();
+    }
+    Optional<Turn> lastEvidence = lastOwnEvidence().flatMap(event -> recording.turn(event.id()));
+    return WaitingTask.find(recording, run, namedLines(), lastEvidence);
+  }
+
+  /**
+   * The step in which a stalled node's work stopped: where its task began to wait, or else where
+   * the tasks of the last evidence ended. An application's call that led to nothing is that step,
+   * even if the report quotes a line of an earlier one.
+   */
+  private Optional<Position> stalledStep() throws DebugException {
+    Optional<WaitingTask> waiting = waitingTask();
+    TraceEvent evidence = lastOwnEvidence().orElse(null);
+    if (waiting.isPresent() || evidence == null) {
+      return waiting.map(task -> task.position(failure.peer()));
+    }
+    Recording recording = debugger.record(failure.peer());
+    Optional<Turn> end =
+        recording.turn(evidence.id()).flatMap(turn -> laterEndOfTasks(turn, recording));
+    if (end.isPresent()) {
+      return Optional.of(new Position(failure.peer(), end.get().event, /* line= */ null));
+    }
+    return evidence instanceof TraceEvent.PeerCall
+        ? Optional.of(positionOf(evidence))
+        : Optional.empty();
+  }
+
+  /**
+   * The last later turn of a turn's tasks; of those that ran the reported line, if there are any.
+   */
+  private Optional<Turn> laterEndOfTasks(Turn first, Recording recording) {
+    Set<Integer> tasks = first.lines.stream().map(RecordedLine::task).collect(Collectors.toSet());
+    Place reported = debugger.failingLine().orElse(null);
+    return recording.turns().stream()
+        .skip(first.index)
+        .flatMap(turn -> turn.lines.stream())
+        .filter(line -> !line.inPoll() && tasks.contains(line.task()))
+        .max(
+            Comparator.comparing((RecordedLine line) -> line.place().equals(reported))
+                .thenComparingInt(line -> line.turn().index))
+        .map(RecordedLine::turn)
+        .filter(turn -> turn != first);
+  }
+
+  /** True if a node failed to act, and no proof, invariant or earlier violation says why. */
+  private boolean isUnexplainedStall() {
+    return failure.isStall()
+        && failure.peer() >= 0
+        && !failure.facts().tasks().isEmpty()
+        && !failure.origin().proved()
+        && !blamesParticularEvent()
+        && !(failure.cause() instanceof ViolationCause.EarlierViolation);
+  }
+
+  private Optional<TraceEvent> lastOwnEvidence() {
+    return failure.evidence().stream()
+        .flatMap(id -> run.event(id).stream())
+        .filter(event -> event.peer() == failure.peer())
+        .max(Comparator.comparingInt(TraceEvent::id));
   }
 
   /**

@@ -34,11 +34,9 @@ final class FieldsRead {
         : fields;
   }
 
-  /** Returns the paths of the fields that some lines of a turn read, those of callers first. */
-  static Set<String> byAll(Turn turn, List<RecordedLine> lines) {
-    List<RecordedLine> sorted = new ArrayList<>(lines);
-    sorted.sort(Comparator.comparingInt(RecordedLine::depth));
-    return pathsIn(sorted, turn, (_, _) -> true);
+  /** Returns the paths of the fields that a line read itself. */
+  static Set<String> byLine(RecordedLine line) {
+    return pathsIn(List.of(line), line.turn(), (_, _) -> true);
   }
 
   /**

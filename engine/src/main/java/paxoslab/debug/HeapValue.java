@@ -63,6 +63,11 @@ record HeapValue(Heap heap, int value, int time) {
         && resolve(slots[slots.length - 1]).hasShape(Shape.OBJECT);
   }
 
+  /** True for an object whose content isn't recorded, such as a lambda or a future. */
+  boolean isOpaque() {
+    return !isObject() && plainText().startsWith("<");
+  }
+
   /** The recorded text of a value that is no object. */
   String plainText() {
     return heap.text(~value);

@@ -3,119 +3,113 @@ package paxoslab.debug;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import paxoslab.wire.Place;
 
 /**
- * The last changes of the fields that a step read, in the order of time. They are the ends of those
- * fields' {@linkplain Recording#history histories}, and none is suspected more than another.
- *
- * @param event the event of the step that read the fields
+ * Finds the last changes of the fields that some lines read. They are the ends of those fields'
+ * {@linkplain Recording#history histories}, and none is suspected more than another.
  */
-public record RecentChanges(int event, List<VariableChange> changes) {
-  private static final RecentChanges NONE = new RecentChanges(0, List.of());
+final class RecentChanges {
+  private static final int MAX_CHANGES = 4;
 
-  /** For the task that ran a position's line, or else for its whole step. */
-  public static RecentChanges ofStep(Recording recording, Position at, int maxChanges) {
-    Set<Place> places = at.line() == null ? Set.of() : Set.of(at.line());
-    return recording
-        .turn(at.event())
-        .filter(turn -> !turn.isTwinCheck())
-        .map(turn -> of(recording, turn, places, maxChanges))
-        .orElse(NONE);
-  }
+  private RecentChanges() {}
 
   /**
-   * For the last recorded step of the code that waits at a line.
+   * The changes of the fields that the shown lines read, in the order of time. If none of those has
+   * changed, it is as {@link #ofAllFields}.
    *
-   * @param line null for any line at which a task waits at the end of the recording
+   * @param shown some of the lines, the most important first
    */
-  public static RecentChanges ofWaitingCode(
-      Recording recording, @Nullable Place line, int maxChanges) {
-    List<Turn> turns = recording.turns();
-    if (turns.isEmpty()) {
-      return NONE;
+  static List<VariableChange> ofShownFields(
+      Recording recording, List<RecordedLine> lines, List<Decision> shown) {
+    Map<String, RecordedLine> readers = new LinkedHashMap<>();
+    for (Decision decision : shown) {
+      RecordedLine reader = lines.get(decision.index());
+      FieldsRead.by(reader.turn(), lines, decision.index())
+          .forEach(field -> readers.putIfAbsent(decision.narrowToElement(field), reader));
     }
-    Set<Place> places =
-        line != null
-            ? Set.of(line)
-            : recording.waits(turns.getLast().event).stream()
-                .map(wait -> wait.stack().getFirst())
-                .collect(Collectors.toSet());
-    return turns.stream()
-        .filter(turn -> turn.lines.stream().anyMatch(ran -> places.contains(ran.place())))
-        .reduce((_, later) -> later)
-        .map(turn -> of(recording, turn, places, maxChanges))
-        .orElse(NONE);
+    List<VariableChange> changes = lastOfEach(histories(recording, readers));
+    return changes.isEmpty() ? ofAllFields(recording, lines, shown) : changes;
   }
 
-  private static RecentChanges of(
-      Recording recording, Turn turn, Set<Place> places, int maxChanges) {
-    Predicate<RecordedLine> isOfTask = isOfTaskAt(places, turn);
-    Set<String> fields = FieldsRead.byAll(turn, allLines(turn).filter(isOfTask).toList());
-    Set<VariableChange> unread = madeAfterLastRead(fields, turn, isOfTask);
+  /** As {@link #ofShownFields}, and then the fields of the other lines, those of callers first. */
+  static List<VariableChange> ofAllFields(
+      Recording recording, List<RecordedLine> lines, List<Decision> shown) {
+    Map<String, RecordedLine> readers = new LinkedHashMap<>();
+    for (Decision decision : shown) {
+      for (RecordedLine reader : decision.parts()) {
+        FieldsRead.byLine(reader)
+            .forEach(field -> readers.putIfAbsent(decision.narrowToElement(field), reader));
+      }
+    }
+    Map<String, RecordedLine> others = new LinkedHashMap<>();
+    for (RecordedLine reader :
+        lines.stream().sorted(Comparator.comparingInt(RecordedLine::depth)).toList()) {
+      FieldsRead.byLine(reader).forEach(field -> others.put(field, reader));
+    }
+    others.forEach(readers::putIfAbsent);
+    return lastOfEach(histories(recording, readers));
+  }
+
+  /** The changes that a line may have seen, for each field's path and the line that read it. */
+  private static List<List<VariableChange>> histories(
+      Recording recording, Map<String, RecordedLine> readers) {
     List<List<VariableChange>> histories = new ArrayList<>();
-    for (String field : fields) {
+    readers.forEach((field, reader) -> {
       // A map's history would repeat the fields that were read in it, among those of other entries.
-      if (fields.stream()
+      if (readers.keySet().stream()
           .noneMatch(part -> !part.equals(field) && HeapValue.containsPath(field, part))) {
+        Set<VariableChange> unread = madeAfterLastRead(field, reader);
         histories.add(
             recording.history(field).stream()
-                .filter(change -> 0 <= change.event() && change.event() <= turn.event)
-                .filter(change -> !unread.contains(change))
+                .filter(change -> 0 <= change.event() && change.event() <= reader.turn().event)
+                .filter(change -> !unread.contains(change) && !isInitialValue(change))
                 .toList());
       }
-    }
-    return new RecentChanges(turn.event, lastOfEach(histories, maxChanges));
+    });
+    return histories;
   }
 
-  private static Stream<RecordedLine> allLines(Turn turn) {
-    return Stream.concat(turn.earlierLines.stream(), turn.lines.stream());
+  /** True if the field only came into being with its object. A new element is a real change. */
+  private static boolean isInitialValue(VariableChange change) {
+    Difference first = change.differences().getFirst();
+    return !change.restart()
+        && first.label().isEmpty()
+        && first.before() == null
+        && !change.path().endsWith("]");
   }
 
-  /** Selects the lines of the tasks that ran one of these; if none did, all lines except polls. */
-  private static Predicate<RecordedLine> isOfTaskAt(Set<Place> places, Turn turn) {
-    Set<Integer> tasks =
-        allLines(turn)
-            .filter(line -> places.contains(line.place()))
-            .map(RecordedLine::task)
-            .collect(Collectors.toSet());
-    return line -> tasks.isEmpty() ? !line.inPoll() : tasks.contains(line.task());
-  }
-
-  /** The turn's own changes that it didn't read again. They can't have led to what it did. */
-  private static Set<VariableChange> madeAfterLastRead(
-      Set<String> fields, Turn turn, Predicate<RecordedLine> isOfTask) {
+  /** The changes in the reader's turn that its task didn't read again, and so can't have seen. */
+  private static Set<VariableChange> madeAfterLastRead(String field, RecordedLine reader) {
     Set<VariableChange> changes = new HashSet<>();
-    Set<String> notYetRead = new HashSet<>(fields);
-    for (int i = turn.lines.size() - 1; i >= 0; i--) {
-      RecordedLine line = turn.lines.get(i);
-      for (Write write : line.writes()) {
-        notYetRead.stream()
-            .flatMap(field -> Stream.ofNullable(write.narrowTo("." + field)))
-            .forEach(narrowed -> changes.add(narrowed.toChange()));
-      }
-      if (isOfTask.test(line)) {
-        notYetRead.removeAll(FieldsRead.byAll(turn, List.of(line)));
+    boolean followsReader = true;
+    for (RecordedLine line : reader.turn().lines.reversed()) {
+      line.writes().stream()
+          .flatMap(write -> Stream.ofNullable(write.narrowTo("." + field)))
+          .forEach(narrowed -> changes.add(narrowed.toChange()));
+      followsReader &= line != reader;
+      if (!followsReader
+          && line.task() == reader.task()
+          && FieldsRead.byLine(line).stream()
+              .anyMatch(read -> HeapValue.containsPath(read, field))) {
+        break;
       }
     }
     return changes;
   }
 
   /** Takes the last two changes of one field after another, and older ones if there is room. */
-  private static List<VariableChange> lastOfEach(
-      List<List<VariableChange>> histories, int maxChanges) {
+  private static List<VariableChange> lastOfEach(List<List<VariableChange>> histories) {
     Set<VariableChange> taken = new LinkedHashSet<>();
-    for (int perField = 2; perField <= Math.max(2, maxChanges); perField++) {
+    for (int perField = 2; perField <= MAX_CHANGES; perField++) {
       for (List<VariableChange> history : histories) {
         for (int age = 1;
-            age <= Math.min(perField, history.size()) && taken.size() < maxChanges;
+            age <= Math.min(perField, history.size()) && taken.size() < MAX_CHANGES;
             age++) {
           taken.add(history.get(history.size() - age));
         }

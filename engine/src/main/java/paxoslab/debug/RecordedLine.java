@@ -51,6 +51,12 @@ record RecordedLine(
     return isMethodEntry && method.restores();
   }
 
+  RecordedLine withoutOpaqueValues() {
+    List<NamedValue> readable = values.stream().filter(named -> !named.value.isOpaque()).toList();
+    return new RecordedLine(
+        turn, method, place, caller, task, depth, isMethodEntry, inPoll, readable, writes);
+  }
+
   /** Builds the public view, which merges the values of each name into one {@link LineValue}. */
   ExecutedLine toExecutedLine() {
     Map<String, List<NamedValue>> byName = new LinkedHashMap<>();

@@ -128,6 +128,20 @@ public final class Recording {
   }
 
   private NodeStep step(Turn turn, @Nullable TraceEvent selectedEvent) {
+    String truncationText =
+        "This step is too long to record in full: some of its lines are missing, and its later changes have no line.";
+    return new NodeStep(
+        turn.event,
+        turn.events,
+        turn.earlierLines.stream().map(RecordedLine::toExecutedLine).toList(),
+        shownLines(turn, selectedEvent).stream().map(RecordedLine::toExecutedLine).toList(),
+        turn.writes.stream().map(Write::toChange).toList(),
+        turn.truncated
+            ? List.of(new DebugNotice(DebugNotice.Kind.TRUNCATED, truncationText))
+            : List.of());
+  }
+
+  private List<RecordedLine> shownLines(Turn turn, @Nullable TraceEvent selectedEvent) {
     Stream<RecordedLine> lines = turn.lines.stream();
     if (failedPoll != null && turn.events.contains(failedPoll.event)) {
       // The failed poll caused no event, so it is dated to the preceding event, and shown in that
@@ -137,19 +151,40 @@ public final class Recording {
               lines.filter(line -> !line.inPoll()),
               failedPoll.lines.stream().filter(RecordedLine::inPoll));
     }
-    String truncationText =
-        "This step is too long to record in full: some of its lines are missing, and its later changes have no line.";
-    return new NodeStep(
-        turn.event,
-        turn.events,
-        turn.earlierLines.stream().map(RecordedLine::toExecutedLine).toList(),
-        PollFilter.withoutIrrelevantPolls(lines.toList(), selectedEvent, failingLine).stream()
-            .map(RecordedLine::toExecutedLine)
-            .toList(),
-        turn.writes.stream().map(Write::toChange).toList(),
-        turn.truncated
-            ? List.of(new DebugNotice(DebugNotice.Kind.TRUNCATED, truncationText))
-            : List.of());
+    return PollFilter.withoutIrrelevantPolls(lines.toList(), selectedEvent, failingLine);
+  }
+
+  /** The earlier and the own lines of the event's {@link #step}. */
+  List<RecordedLine> linesOfStep(int event) {
+    TraceEvent selected = run.event(event).orElse(null);
+    return turn(event).stream()
+        .flatMap(
+            turn -> Stream.concat(turn.earlierLines.stream(), shownLines(turn, selected).stream()))
+        .toList();
+  }
+
+  /**
+   * The lines of a position's step that led to its line: those of the same task, up to the
+   * execution that belongs to the event, and its callees. If the step didn't run the line, these
+   * are all of its lines.
+   */
+  List<RecordedLine> linesUpTo(Position at) {
+    List<RecordedLine> lines = linesOfStep(at.event());
+    Turn turn = turn(at.event()).orElse(null);
+    int index =
+        turn == null || at.line() == null ? -1 : execution(turn, lines, at.event(), at.line());
+    if (index < 0) {
+      return lines;
+    }
+    RecordedLine line = lines.get(index);
+    Stream<RecordedLine> callees =
+        lines.stream()
+            .skip(index + 1L)
+            .takeWhile(later -> later.task() == line.task() && later.depth() > line.depth());
+    return Stream.concat(
+            lines.stream().limit(index + 1L).filter(earlier -> earlier.task() == line.task()),
+            callees)
+        .toList();
   }
 
   /** The first event of each step that ran the student's code, in order. Polls don't count. */
@@ -309,13 +344,16 @@ public final class Recording {
   private Set<String> fieldsRead(Turn turn, int event, Place place) {
     List<RecordedLine> lines =
         Stream.concat(turn.earlierLines.stream(), turn.lines.stream()).toList();
-    OptionalInt sending =
-        sendingIndex(event, place, turn.lines.stream().map(RecordedLine::place).toList());
-    int index =
-        sending.isPresent()
-            ? turn.earlierLines.size() + sending.getAsInt()
-            : lastExecution(lines, place, event);
+    int index = execution(turn, lines, event, place);
     return index < 0 ? Set.of() : FieldsRead.by(turn, lines, index);
+  }
+
+  /** The index of a line's execution for an event, among a turn's earlier and own lines; or -1. */
+  private int execution(Turn turn, List<RecordedLine> lines, int event, Place place) {
+    int earlier = turn.earlierLines.size();
+    OptionalInt sending =
+        sendingIndex(event, place, lines.stream().skip(earlier).map(RecordedLine::place).toList());
+    return sending.isPresent() ? earlier + sending.getAsInt() : lastExecution(lines, place, event);
   }
 
   /** The simulator polls the status of many instances, so only the event's instance counts. */
@@ -373,6 +411,10 @@ public final class Recording {
   boolean hasTwinCheck() {
     Turn check = covers(NodeStep.TWIN_CHECK) ? turnsByFirstEvent.get(NodeStep.TWIN_CHECK) : null;
     return check != null && check.lines.stream().anyMatch(RecordedLine::beginsRestore);
+  }
+
+  List<TapeReader.WaitInterval> waitIntervals() {
+    return waits;
   }
 
   List<Turn> turns() {

@@ -43,12 +43,21 @@ final class TapeReader {
   /** A task's wait, with the indexes of the turns in which it began and ended. */
   static final class WaitInterval {
     final Wait wait;
+    final int task;
+    final boolean isHandler;
     final int from;
     int until = Integer.MAX_VALUE;
 
-    WaitInterval(Wait wait, int from) {
+    private WaitInterval(Wait wait, Task task, int from) {
       this.wait = wait;
+      this.task = task.number;
+      this.isHandler = task.request != null;
       this.from = from;
+    }
+
+    /** True if the task still waits at the end of the recording. */
+    boolean isOpen() {
+      return until == Integer.MAX_VALUE;
     }
   }
 
@@ -224,7 +233,9 @@ final class TapeReader {
     name = currentTask.request == null ? name : "the handler of " + currentTask.request;
     currentTask.waiting =
         new WaitInterval(
-            new Wait(name, kind, requireTurn().event, List.copyOf(stack)), turns.size());
+            new Wait(name, kind, requireTurn().event, List.copyOf(stack)),
+            currentTask,
+            turns.size());
     waits.add(currentTask.waiting);
     if (kind == Wait.Kind.SLEEP) {
       currentTask.segments.clear();

@@ -27,6 +27,11 @@ public record VariableChange(
     return path + Difference.text(differences);
   }
 
+  /** The {@link #text}, with a remark if it follows a restart. */
+  public String describe() {
+    return (restart ? "after a restart: " : "") + text();
+  }
+
   /** This change with only its first difference, for narrow displays. */
   public VariableChange firstDifference() {
     return new VariableChange(event, path, differences.subList(0, 1), place, caller, restart);

@@ -10,6 +10,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.lang3.StringUtils;
+import paxoslab.trace.Facts;
+import paxoslab.trace.SeenValues;
 import paxoslab.util.LineWrap;
 import paxoslab.wire.Brief;
 
@@ -33,12 +35,20 @@ record Block(Explanation told) {
     EVENTS_IN_HISTORY,
     TASKS_AFTER_TWO,
     TASKS_AFTER_ONE,
+    /** Only if the values are those of a waiting task. */
+    FIRST_TASK,
     THIRD_OPERATION,
     EARLIER_OUTPUT,
     QUESTION,
     OTHER_SERVERS_LOGS,
+    FURTHER_VALUES,
+    /** Only if the task neither waits nor has failed, and its fields have changes to show. */
+    KEY_VALUES,
+    /** Only if a proof or the whole run says more. */
+    SPARE_CHANGES,
     KEY_EVENTS,
-    SECOND_OPERATION
+    SECOND_OPERATION,
+    CHANGES
   }
 
   /** The lines below the heading, with the cuts that they need to fit. */
@@ -53,6 +63,7 @@ record Block(Explanation told) {
     Function<Set<Cut>, String> text =
         cuts ->
             head
+                + values(cuts)
                 + run(cuts)
                 + (cuts.contains(Cut.EARLIER_OUTPUT) ? lastOutput : output)
                 + question(cuts)
@@ -61,11 +72,11 @@ record Block(Explanation told) {
         neededCuts(cuts -> HEADING_LINES + text.apply(cuts).lines().count() <= told.maxLines()));
   }
 
-  /** The lines with only one task, and all else. */
+  /** The lines with only one task and the key values, and all else. */
   long lineCount() {
-    Set<Cut> cuts = Set.of(Cut.TASKS_AFTER_ONE);
+    Set<Cut> cuts = Set.of(Cut.TASKS_AFTER_ONE, Cut.CHANGES, Cut.FURTHER_VALUES);
     return HEADING_LINES
-        + (breach(true) + run(cuts) + output(MOST_OUTPUT) + question(cuts) + again())
+        + (breach(true) + values(cuts) + run(cuts) + output(MOST_OUTPUT) + question(cuts) + again())
             .lines()
             .count();
   }
@@ -98,7 +109,7 @@ record Block(Explanation told) {
     return Stream.of(
             heading() + "\n" + breach(false),
             question(Set.of()),
-            run(Set.of()) + quotes() + output(MOST_OUTPUT),
+            run(Set.of()) + quotes() + values(Set.of()) + output(MOST_OUTPUT),
             again())
         .filter(s -> !s.isEmpty())
         .toList();
@@ -124,12 +135,26 @@ record Block(Explanation told) {
     return told.isSymptom || told.quotes().text().isEmpty() ? "" : line(/* withQuotes= */ true);
   }
 
+  private String values(Set<Cut> cuts) {
+    SeenValues seen = told.finding.facts().seen();
+    if (seen == null) {
+      return "";
+    }
+    SeenValuesText text = new SeenValuesText(seen, told.index);
+    if (cuts.contains(Cut.CHANGES) || (cuts.contains(Cut.SPARE_CHANGES) && !told.needsValues())) {
+      return cuts.contains(Cut.FURTHER_VALUES) ? text.keyReadings() : text.readings();
+    }
+    boolean isPlainStep = seen.scene() == SeenValues.Scene.STEP && !told.finding.isStall();
+    if (cuts.contains(Cut.KEY_VALUES) && isPlainStep && !seen.changes().isEmpty()) {
+      return text.changesAlone();
+    }
+    return (cuts.contains(Cut.FURTHER_VALUES) ? text.keyReadings() : text.readings())
+        + text.changes();
+  }
+
   private String run(Set<Cut> cuts) {
     List<String> tasks = told.finding.facts().tasks();
-    int shownTasks =
-        cuts.contains(Cut.TASKS_AFTER_ONE)
-            ? 1
-            : cuts.contains(Cut.TASKS_AFTER_TWO) ? 2 : tasks.size();
+    int shownTasks = shownTasks(cuts);
     List<Step> steps = told.rowsBesideHistory(cuts);
     StoryTable table = new StoryTable(steps, told.pointer());
     String stars = table.hasStars() ? "; * marks the evidence" : "";
@@ -144,7 +169,18 @@ record Block(Explanation told) {
         + lines(
             "Tasks",
             tasks.stream().limit(shownTasks).flatMap(String::lines).flatMap(Block::hanging))
-        + paragraph("", shownTasks < tasks.size() ? "(./lab vars lists more tasks)" : "");
+        + paragraph(
+            "", 0 < shownTasks && shownTasks < tasks.size() ? "(./lab vars lists more tasks)" : "");
+  }
+
+  private int shownTasks(Set<Cut> cuts) {
+    Facts facts = told.finding.facts();
+    if (cuts.contains(Cut.FIRST_TASK) && facts.seen() != null && facts.seen().waitsAt() != null) {
+      return 0;
+    } else if (cuts.contains(Cut.TASKS_AFTER_ONE)) {
+      return 1;
+    }
+    return cuts.contains(Cut.TASKS_AFTER_TWO) ? 2 : facts.tasks().size();
   }
 
   private String runHeading(String stars, boolean hasOnlyKeyEvents) {

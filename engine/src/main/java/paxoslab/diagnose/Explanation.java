@@ -39,8 +39,8 @@ public final class Explanation {
   /** The lines that an explanation should fit into, with all that {@code ./lab why} adds. */
   public static final int MAX_LINES = 40;
 
-  /** The changes of fields that {@code ./lab why} lists for a symptom in any case. */
-  public static final int MIN_CHANGES = 4;
+  /** The rows that stay free for values which {@code ./lab why} has yet to record. */
+  public static final int ROWS_FOR_VALUES = 5;
 
   private static final int COMMAND_LINES = 5;
   private static final int LONGEST_WHOLE_STORY = 24;
@@ -52,7 +52,7 @@ public final class Explanation {
   final Finding finding;
   final Trace trace;
   final boolean isSymptom;
-  private final TraceIndex index;
+  final TraceIndex index;
   private final EventText words;
   private final List<TraceEvent> evidence;
   private final List<String> quorums;
@@ -117,7 +117,16 @@ public final class Explanation {
     String from =
         events < original ? String.format(Locale.ROOT, "shortened from %,d", original) : "";
     String both = from + (from.isEmpty() || remark.isEmpty() ? "" : "; ") + remark;
-    return Phrases.count(events, "event") + (both.isEmpty() ? "" : " (" + both + ")");
+    return Phrases.count(events, "event")
+        + numbering(shortened)
+        + (both.isEmpty() ? "" : " (" + both + ")");
+  }
+
+  /** Follows a run's length if log lines make the events' numbers exceed it; else empty. */
+  public static String numbering(Trace run) {
+    return run.events().size() == run.length()
+        ? ""
+        : ", numbered up to " + run.events().getLast().id();
   }
 
   /** Adds how long the run is, and how it was found. */
@@ -169,13 +178,14 @@ public final class Explanation {
         && new Block(withStory(rows)).lineCount() <= maxLines() - COMMAND_LINES;
   }
 
-  /**
-   * Leaves room for the problem's number, and for the fields unless a proof or the run says more.
-   */
+  /** Leaves room for the problem's number, and for values that are needed but missing. */
   int maxLines() {
-    return MAX_LINES
-        - 1
-        - (isSymptom || !(whole || finding.origin().proved()) ? 1 + MIN_CHANGES : 0);
+    return MAX_LINES - 1 - (needsValues() && finding.facts().seen() == null ? ROWS_FOR_VALUES : 0);
+  }
+
+  /** False if a proof or the whole run says more than the values would. */
+  boolean needsValues() {
+    return isSymptom || !(whole || finding.origin().proved());
   }
 
   Explanation withStory(List<Step> steps) {

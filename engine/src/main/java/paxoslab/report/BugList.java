@@ -7,9 +7,12 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import paxoslab.diagnose.Hints;
 import paxoslab.diagnose.LineLabel;
+import paxoslab.diagnose.SeenValuesText;
+import paxoslab.diagnose.TraceIndex;
 import paxoslab.diagnose.ViolationHeadline;
 import paxoslab.runner.LessonMethod;
 import paxoslab.trace.RunIndex;
+import paxoslab.trace.SeenValues;
 import paxoslab.util.LineWrap;
 import paxoslab.util.Phrases;
 import paxoslab.wire.Brief;
@@ -259,6 +262,17 @@ record BugList(
     remarks.forEach(
         note -> out.append(indent).append(LineWrap.hangingIndent(MARGIN, note)).append('\n'));
     sourceLocation(bug).forEach(line -> out.append(indent).append(line).append('\n'));
+    seenValues(bug)
+        .ifPresent(
+            text -> out.append(indent).append(LineWrap.hangingIndent(MARGIN, text)).append('\n'));
+  }
+
+  /** The values in the step of a wrong result are left to the explanation, like its line. */
+  private Optional<String> seenValues(Mistake bug) {
+    SeenValues seen = bug.finding().facts().seen();
+    return seen == null || hints != Hints.FULL || (bug.isSymptom() && !bug.finding().isStall())
+        ? Optional.empty()
+        : new SeenValuesText(seen, new TraceIndex(bug.told())).summary(bug.line(hints));
   }
 
   /**

@@ -94,7 +94,7 @@ record FailureBlock(RunAgain again, Hints hints, CodeLines code) {
         ? Explanation.length(mistake.told(), events, seeds) + shortening(mistake.told())
         : "%s (the original run%s)%s"
             .formatted(
-                Phrases.count(events, "event"),
+                Phrases.count(events, "event") + Explanation.numbering(mistake.told()),
                 seeds.isEmpty() ? "" : "; " + seeds,
                 truncation(mistake));
   }

@@ -2,6 +2,7 @@ package paxoslab.runner;
 
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import paxoslab.explore.RunResult;
 import paxoslab.explore.Shrinker.Experiment;
@@ -10,7 +11,9 @@ import paxoslab.host.ClassCopy;
 import paxoslab.host.HostFactory;
 import paxoslab.scenario.Supervisor;
 import paxoslab.sim.Choices;
+import paxoslab.sim.RecordedStimulus;
 import paxoslab.solution.Solution;
+import paxoslab.trace.Trace;
 
 /**
  * Creates the test runs of one solution.
@@ -49,6 +52,15 @@ record LessonRunFactory(
   /** A run with these choices, which is abandoned after {@code maxEvents} events. */
   LessonRun newReplay(LessonMethod lesson, long seed, Map<String, Long> values, int maxEvents) {
     return create(lesson, seed, Choices.recorded(values), maxEvents, ClassCopy.ANY);
+  }
+
+  /** Repeats a run as far as its trace goes, and passes each stimulus to the listener. */
+  Trace replayStimuli(
+      LessonMethod lesson, Trace recorded, ObjIntConsumer<RecordedStimulus> listener) {
+    long seed = recorded.header().seed();
+    return newReplay(lesson, seed, recorded.choiceValues(), recorded.length() + 1)
+        .execute(listener)
+        .trace();
   }
 
   LessonRun create(LessonMethod lesson, long seed, Choices choices, int maxEvents, ClassCopy copy) {

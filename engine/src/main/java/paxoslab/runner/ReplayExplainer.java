@@ -150,7 +150,7 @@ final class ReplayExplainer {
     }
   }
 
-  private static Trace replaceFinding(Trace trace, Finding old, Finding updated) {
+  static Trace replaceFinding(Trace trace, Finding old, Finding updated) {
     List<Finding> findings =
         trace.findings().stream().map(finding -> finding == old ? updated : finding).toList();
     return new Trace(trace.header(), trace.choices(), trace.events(), findings);

@@ -27,6 +27,7 @@ import paxoslab.wire.Location;
  *     line says what the task waits for, and any further lines list its calls.
  * @param budget for an exceeded budget, what it was spent on
  * @param recovery what the blamed node read after a restart; null if no replay has shown that
+ * @param seen the values that the failing code saw; null if they weren't recorded
  */
 public record Facts(
     String key,
@@ -41,7 +42,8 @@ public record Facts(
     Anomaly anomaly,
     List<String> tasks,
     Budget budget,
-    @Nullable Recovery recovery) {
+    @Nullable Recovery recovery,
+    @Nullable SeenValues seen) {
   public static final Facts NONE =
       new Facts("", List.of(), List.of(), List.of(), List.of(), 0, 0, false, false);
 
@@ -77,7 +79,8 @@ public record Facts(
         Anomaly.NONE,
         List.of(),
         Budget.NONE,
-        null);
+        /* recovery= */ null,
+        /* seen= */ null);
   }
 
   public Facts withKey(String newKey) {
@@ -111,6 +114,10 @@ public record Facts(
     return edit(draft -> draft.recovery = newRecovery);
   }
 
+  public Facts withSeen(@Nullable SeenValues newValues) {
+    return edit(draft -> draft.seen = newValues);
+  }
+
   private Facts edit(Consumer<Draft> change) {
     Draft draft = new Draft();
     change.accept(draft);
@@ -127,7 +134,8 @@ public record Facts(
         draft.anomaly,
         draft.tasks,
         draft.budget,
-        draft.recovery);
+        draft.recovery,
+        draft.seen);
   }
 
   /** The components that a copy may change. */
@@ -140,6 +148,7 @@ public record Facts(
     List<String> tasks = tasks();
     Budget budget = budget();
     @Nullable Recovery recovery = recovery();
+    @Nullable SeenValues seen = seen();
   }
 
   /**

@@ -437,7 +437,7 @@ public record Finding(
             .toList();
     return saying(text, hidden)
         .shownBy(evidence, null)
-        .with(facts.withTasks(List.of()).withBudget(facts.budget().withoutLines()));
+        .with(facts.withTasks(List.of()).withSeen(null).withBudget(facts.budget().withoutLines()));
   }
 
   /** The rule in words; empty if this version doesn't know it. */

@@ -76,7 +76,26 @@ final class FindingDecoder {
         facts.has("restart")
             ? new Facts.Recovery(
                 facts.intOrDefault("restart", 0), facts.list("reads", JsonValue::string))
-            : null);
+            : null,
+        facts.has("seen") ? readSeenValues(facts.get("seen").requireObject()) : null);
+  }
+
+  private static SeenValues readSeenValues(JsonValue seen) throws TraceFormatException {
+    return new SeenValues(
+        seen.get("node").intValue(),
+        seen.get("scene").enumValue(SeenValues.Scene.values()),
+        seen.intOrDefault("event", TraceEvent.NONE),
+        readLocation(seen, "waitsAt"),
+        seen.objects(
+            "readings",
+            row ->
+                new SeenValues.Reading(
+                    Location.parse(row.string("line")), row.string("text"), row.isTrue("key"))),
+        seen.objects(
+            "changes",
+            row ->
+                new SeenValues.FieldChange(
+                    row.get("event").intValue(), row.string("text"), readLocation(row, "line"))));
   }
 
   private static Budget readBudget(JsonValue budget) throws TraceFormatException {

@@ -155,6 +155,30 @@ final class LineEncoder {
     if (recovery != null) {
       reference("restart", recovery.restart()).texts("reads", recovery.reads());
     }
+    if (facts.seen() != null) {
+      seenValues(facts.seen());
+    }
+    end();
+  }
+
+  private void seenValues(SeenValues seen) {
+    key("seen").append('{');
+    number("node", seen.node()).text("scene", JsonValue.jsonName(seen.scene()));
+    reference("event", seen.event())
+        .location("waitsAt", seen.waitsAt())
+        .key("readings")
+        .append('[');
+    for (SeenValues.Reading row : seen.readings()) {
+      JsonText.next(out).append('{');
+      location("line", row.line()).text("text", row.text()).flag("key", row.isKey()).end();
+    }
+    out.append(']');
+    key("changes").append('[');
+    for (SeenValues.FieldChange row : seen.changes()) {
+      JsonText.next(out).append('{');
+      number("event", row.event()).text("text", row.text()).location("line", row.line()).end();
+    }
+    out.append(']');
     end();
   }
 

@@ -2,6 +2,7 @@ package paxoslab.diagnose;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -233,6 +234,17 @@ class ExplanationTest {
 
     assertThat(Explanation.of(finding, run.trace(), A07).story())
         .anyMatch(step -> step.outcome().contains("until event " + arrival));
+  }
+
+  @Test
+  void lengthOfARunAccountsForTheNumbersOfPrintedLines() {
+    Trace silent = TraceBuilder.peers(3).start(0, "a").trace();
+    List<TraceEvent> events = new ArrayList<>(silent.events());
+    events.add(new TraceEvent.Log(1, 0, 0, "hello", null, null, 0, null));
+    Trace printing = new Trace(silent.header(), List.of(), events, List.of());
+
+    assertThat(Explanation.length(silent, 1, "")).isEqualTo("1 event");
+    assertThat(Explanation.length(printing, 1, "")).isEqualTo("1 event, numbered up to 1");
   }
 
   @Test

@@ -110,7 +110,19 @@ final class Samples {
                         List.of(
                             new Budget.Row("prepare", Location.parse("PaxosPeer.java:7"), 12, 4),
                             new Budget.Row("free", null, -2, 0))),
-                    new Facts.Recovery(0, List.of("vote", "done"))))
+                    new Facts.Recovery(0, List.of("vote", "done")),
+                    new SeenValues(
+                        1,
+                        SeenValues.Scene.LOOP,
+                        3,
+                        Location.parse("Peer.java:11"),
+                        List.of(
+                            new SeenValues.Reading(
+                                Location.parse("Peer.java:7"), "v = \"a\"", true),
+                            new SeenValues.Reading(Location.parse("Peer.java:9"), "n = 1", false)),
+                        List.of(
+                            new SeenValues.FieldChange(0, "n 0 → 1", Location.parse("Peer.java:4")),
+                            new SeenValues.FieldChange(1, "v = 1", null)))))
             .with(
                 new Summary(
                     "p0 asks twice",

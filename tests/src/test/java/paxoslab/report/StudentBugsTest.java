@@ -11,10 +11,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import paxoslab.config.ProjectRoot;
 import paxoslab.diagnose.Hints;
+import paxoslab.host.GoodPeer;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.RunOptions;
 import paxoslab.solution.Solution;
+import paxoslab.solution.SolutionFinder;
 import paxoslab.store.Assignment;
+import paxoslab.store.Part;
+import paxoslab.trace.SeenValues;
+import paxoslab.trace.TraceEvent;
 
 /** Checks the reports on bugs in solutions that are unlike the reference. */
 @Tag("slow")
@@ -113,5 +118,58 @@ class StudentBugsTest {
     assertThat(grade("a-retries-without-pause", "A", "B01").explanation(Hints.FULL))
         .contains("back off")
         .doesNotContain("← promised");
+  }
+
+  @Test
+  void callThatLedToNothingIsTheStepAlthoughTheReportQuotesAnEarlierOne() {
+    Mistake bug =
+        shortened(
+            SolutionFinder.find(
+                ROOT.resolve("tests/src/test/buggy/a-decision-counts-as-done").toString(), ROOT),
+            "F24");
+
+    SeenValues seen = bug.finding().facts().seen();
+    assertThat(bug.told().events().get(seen.event())).isInstanceOf(TraceEvent.Done.class);
+    assertThat(seen.readings())
+        .singleElement()
+        .satisfies(reading -> assertThat(reading.text()).contains("doneSeqs[me] = 0"));
+    assertThat(seen.changes())
+        .singleElement()
+        .satisfies(change -> assertThat(change.line()).hasToString("PaxosPeer.java:177"));
+  }
+
+  @Test
+  void proposerThatGaveUpShowsTheStepInWhichItsLoopEnded() {
+    Mistake bug =
+        shortened(GoodPeer.but("int round = 1; !over(seq);", "int round = 1; round < 2;"), "A03");
+
+    assertThat(bug.finding().facts().seen().readings())
+        .anyMatch(reading -> reading.isKey() && reading.text().contains("round = 2"));
+    assertThat(bug.notes(_ -> Optional.empty()))
+        .singleElement()
+        .asString()
+        .contains("Competing proposers");
+  }
+
+  @Test
+  void firstScreenOfAnotherBugInA03HasValuesButNoAdviceToRetry() {
+    Solution overflows = GoodPeer.but("100 * Math.min(round, 8)", "-round");
+    Grading grading = grade(overflows, "A03");
+
+    String screen =
+        new Report(Palette.PLAIN, new RunAgain(ROOT, ROOT, "skeleton"), _ -> Optional.empty())
+            .everything(grading);
+
+    assertThat(screen).contains("round = 1").doesNotContain("Competing proposers");
+  }
+
+  private static Grading grade(Solution solution, String testId) {
+    List<LessonMethod> tests =
+        Part.A.lessons().stream().filter(test -> test.id().equals(testId)).toList();
+    return new Grader(solution, RunOptions.defaults()).grade(tests, GradingListener.SILENT);
+  }
+
+  private static Mistake shortened(Solution solution, String testId) {
+    return grade(solution, testId).mistakes().getFirst();
   }
 }

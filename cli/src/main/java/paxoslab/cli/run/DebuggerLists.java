@@ -9,13 +9,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import paxoslab.debug.ExecutedLine;
 import paxoslab.debug.NodeStep;
 import paxoslab.debug.VariableChange;
 import paxoslab.debug.Wait;
-import paxoslab.wire.Brief;
 import paxoslab.wire.Place;
 
 /**
@@ -27,7 +25,6 @@ import paxoslab.wire.Place;
 record DebuggerLists(StepText stepText) {
   private static final int MAX_WAIT_ENTRIES = 8;
   private static final int MAX_CALLERS = 8;
-  private static final int MIN_CHANGE_WIDTH = 20;
   private static final String INDENT = " ".repeat(8);
   private static final String CONTINUATION_INDENT = " ".repeat(12);
 
@@ -35,24 +32,9 @@ record DebuggerLists(StepText stepText) {
   String changes(List<VariableChange> changes) {
     List<String> rows =
         changes.stream()
-            .map(change -> changeRow(change, describe(change), placeAndCaller(change)))
+            .map(change -> changeRow(change, change.describe(), placeAndCaller(change)))
             .toList();
     return joinRows(rows, stepText.detail(), MAX_LIST_ROWS, "changes");
-  }
-
-  /** As {@link #changes}, but shortens each change to one line. */
-  static String briefChanges(List<VariableChange> changes) {
-    StringBuilder rows = new StringBuilder();
-    for (VariableChange change : changes) {
-      String location = Objects.toString(change.place(), "");
-      int room = Math.max(MIN_CHANGE_WIDTH, MAX_WIDTH - INDENT.length() - location.length() - 2);
-      rows.append(changeRow(change, Brief.fit(describe(change), room), location));
-    }
-    return rows.toString();
-  }
-
-  private static String describe(VariableChange change) {
-    return (change.restart() ? "after a restart: " : "") + change.text();
   }
 
   private static String changeRow(VariableChange change, String text, String location) {

@@ -3,7 +3,6 @@ package paxoslab.cli.run;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.run.DebuggerLayout.Detail;
@@ -11,6 +10,7 @@ import paxoslab.debug.DebugException;
 import paxoslab.debug.Debugger;
 import paxoslab.debug.ExecutedLine;
 import paxoslab.debug.FailingStep;
+import paxoslab.debug.FailureInspector;
 import paxoslab.debug.NodeStep;
 import paxoslab.debug.Position;
 import paxoslab.debug.Recording;
@@ -20,9 +20,6 @@ import paxoslab.debug.Wait;
 import paxoslab.diagnose.EventText;
 import paxoslab.diagnose.TraceIndex;
 import paxoslab.report.Shell;
-import paxoslab.rules.HostRules;
-import paxoslab.rules.RuleEntry;
-import paxoslab.rules.Severity;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
@@ -43,8 +40,6 @@ import paxoslab.wire.Place;
  * from a snapshot. That check appears as a step with the pseudo event {@link NodeStep#TWIN_CHECK}.
  */
 final class VarsReport {
-  private static final Set<RuleEntry> ENDLESS_WAIT_RULES =
-      Set.of(HostRules.STUCK, HostRules.HANDLER_DEADLOCK, HostRules.TASK_LEAK);
 
   private final Trace trace;
   private final Debugger debugger;
@@ -77,14 +72,7 @@ final class VarsReport {
    * True if the run failed because something didn't happen in time, or within a configured limit.
    */
   boolean madeNoProgress() {
-    return trace
-        .failure()
-        .filter(failure ->
-            failure.kind() == Finding.Kind.PROGRESS
-                || missedDeadline(failure)
-                || failure.severity() == Severity.BOUND
-                || failure.violatesAny(ENDLESS_WAIT_RULES))
-        .isPresent();
+    return trace.failure().filter(FailureInspector::isLackOfProgress).isPresent();
   }
 
   /**
@@ -234,10 +222,6 @@ final class VarsReport {
       out.append(waits(new Position(node, lastEvent(), /* line= */ null)));
     }
     return out.toString();
-  }
-
-  String nodeName(int node) {
-    return index.name(node);
   }
 
   int lastEvent() {

@@ -10,6 +10,7 @@ import paxoslab.cli.common.ReportOption;
 import paxoslab.cli.common.SandboxOption;
 import paxoslab.cli.common.StoredRuns;
 import paxoslab.debug.DebugException;
+import paxoslab.debug.FailureInspector;
 import paxoslab.diagnose.Explanation;
 import paxoslab.diagnose.Hints;
 import paxoslab.report.Shell;
@@ -19,9 +20,7 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.solution.SolutionName;
 import paxoslab.solution.Sources;
 import paxoslab.store.Assignment;
-import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
-import paxoslab.trace.TraceEvent;
 import paxoslab.trace.TraceReader;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -30,9 +29,9 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The command {@code ./lab why}, which prints the detailed explanations that the last {@code ./lab
- * test} saved in a {@link WhyFile}. Once all hints have been shown, it replays the failed run to
- * list the last changes of the fields that were read at the failure, or with {@code --code} the
- * lines that ran there.
+ * test} saved in a {@link WhyFile}. Once all hints have been shown, it replays the failed run for
+ * the values that the failing code saw, unless the explanation has them, or with {@code --code} for
+ * the lines that ran there.
  *
  * <p>Hints are revealed gradually: each request for the same problem shows one more.
  */
@@ -50,14 +49,6 @@ import picocli.CommandLine.Parameters;
       "Exit status: 0 success, 2 there is no such problem, or no report yet."
     })
 public final class WhyCommand extends LabCommand {
-  /**
-   * The longest run that is replayed. Showing the code takes two replays, which is slow for long
-   * runs.
-   */
-  private static final int MAX_REPLAYED_EVENTS = 30_000;
-
-  private static final int MAX_CHANGES = 8;
-
   /** The problem to explain; empty for the whole report. */
   @Parameters(
       arity = "0..1",
@@ -101,17 +92,22 @@ public final class WhyCommand extends LabCommand {
 
   /**
    * Replays a trace with the solution that it names, and returns what follows the explanation: the
-   * code that ran at the failure, or the last changes of the fields that this code read.
+   * code that ran at the failure, or the values that this code saw if the explanation lacks them.
    */
   private String describeFailingStep(String explanation, Path file, String testId) {
     try {
       Trace whole = TraceReader.read(file).trace();
-      Trace trace = !showCode && stallsEarly(whole) ? beginning(whole) : upToTheViolation(whole);
-      int rows = rowsForChanges(explanation, trace);
-      if (!showCode && rows <= 0) {
+      int freeRows = Explanation.MAX_LINES - (int) explanation.lines().count();
+      boolean needsValues =
+          whole.failure().filter(failure -> failure.facts().seen() == null).isPresent();
+      if (!showCode && (!needsValues || freeRows <= 0)) {
         return "";
       }
-      if (trace.length() > MAX_REPLAYED_EVENTS) {
+      Trace trace =
+          showCode
+              ? FailureInspector.upToTheViolation(whole)
+              : FailureInspector.partForValues(whole);
+      if (trace.length() > FailureInspector.MAX_EVENTS) {
         return "\nThe failing step is not shown, because the run takes long to replay.\n";
       }
       Debuggers.Options asRecorded =
@@ -121,7 +117,7 @@ public final class WhyCommand extends LabCommand {
       WhyReport report =
           new WhyReport(trace, Debuggers.open(trace, asRecorded, sandbox.policy(root())), command);
       if (!showCode) {
-        return report.recentChanges(rows);
+        return report.seenValues(freeRows);
       }
       String step = report.explainFailingStep();
       return step.isEmpty() ? "\nNo single step of your code shows this failure.\n" : step;
@@ -131,47 +127,6 @@ public final class WhyCommand extends LabCommand {
       return "\n"
           + DebuggerLayout.wrap("The failing step is not shown: ", "", FileErrors.describe(e));
     }
-  }
-
-  /** The rows that are left below an explanation. For a symptom they replace the line. */
-  private static int rowsForChanges(String explanation, Trace trace) {
-    int free = Explanation.MAX_LINES - (int) explanation.lines().count() - 1;
-    boolean isSymptom =
-        trace.failure().filter(failure -> Explanation.isSymptom(failure, trace)).isPresent();
-    return Math.min(MAX_CHANGES, isSymptom ? Math.max(Explanation.MIN_CHANGES, free) : free);
-  }
-
-  /**
-   * Cuts a long run down to {@link #MAX_REPLAYED_EVENTS}, provided that the violation and all its
-   * evidence lie within them.
-   */
-  static Trace upToTheViolation(Trace run) {
-    boolean violationIsEarly =
-        run.failure()
-            .filter(failure -> failure.at() != TraceEvent.NONE)
-            .map(failure -> failure.evidence().stream().reduce(failure.at(), Math::max))
-            .filter(lastCitedEvent -> lastCitedEvent < MAX_REPLAYED_EVENTS)
-            .isPresent();
-    return violationIsEarly ? beginning(run) : run;
-  }
-
-  /** True if the wait that never ends begins within the events that are replayed. */
-  private static boolean stallsEarly(Trace run) {
-    return run.failure()
-        .filter(Finding::isStall)
-        .flatMap(failure -> failure.evidence().stream().min(Integer::compare))
-        .filter(firstCitedEvent -> firstCitedEvent < MAX_REPLAYED_EVENTS)
-        .isPresent();
-  }
-
-  private static Trace beginning(Trace run) {
-    return run.length() > MAX_REPLAYED_EVENTS
-        ? new Trace(
-            run.header(),
-            run.choices(),
-            run.events().subList(0, MAX_REPLAYED_EVENTS),
-            run.findings())
-        : run;
   }
 
   /** True if the sources were edited or deleted since they were tested. */

@@ -15,6 +15,7 @@ import paxoslab.check.TraceBuilder;
 import paxoslab.cli.Main;
 import paxoslab.cli.common.Lab;
 import paxoslab.cli.common.Surroundings;
+import paxoslab.debug.FailureInspector;
 import paxoslab.host.PeerSource;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
@@ -32,7 +33,7 @@ class WhyCommandTest {
         Finding.of(Rules.LESSON, "Broken.").at(at, 0).shownBy(List.of(evidence), null);
     Trace run =
         new Trace(TraceBuilder.peers(1).trace().header(), List.of(), events, List.of(failure));
-    return WhyCommand.upToTheViolation(run).length();
+    return FailureInspector.upToTheViolation(run).length();
   }
 
   @Test

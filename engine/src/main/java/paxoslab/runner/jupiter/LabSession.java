@@ -207,7 +207,7 @@ final class LabSession {
   private LessonResult run(LessonMethod lesson) {
     LessonRunner runner = runnerFor(lesson);
     LessonResult result = runner.run(lesson, options);
-    return options.debugged() ? result : shortener.shorten(runner, result);
+    return options.debugged() ? result : runner.withSeenValues(shortener.shorten(runner, result));
   }
 
   private LessonResult replay(LessonMethod lesson, Trace recorded) {

@@ -50,7 +50,8 @@ public record TracedClasses(
       boolean lambda,
       boolean applies,
       boolean restores,
-      List<Integer> lines) {}
+      List<Integer> lines,
+      MethodOutline outline) {}
 
   /**
    * Adds the tracing calls to rewritten classes. These calls don't count towards the limit on a
@@ -114,7 +115,8 @@ public record TracedClasses(
         method.name.startsWith("lambda$"),
         method.name.equals("apply") && types.isSubtype(node.name, STATE_MACHINE),
         method.name.equals("restore") && types.isSubtype(node.name, STATE_MACHINE),
-        lines(method));
+        lines(method),
+        MethodOutline.of(method));
   }
 
   private static List<Integer> lines(MethodNode method) {
