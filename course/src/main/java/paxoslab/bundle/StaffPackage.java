@@ -33,7 +33,8 @@ public record StaffPackage(String folder, SortedMap<String, byte[]> files) {
           "reference-solution/src/durable/",
           "reference-solution/src/faults/",
           "reference-solution/src/gallery/",
-          "reference-solution/src/main/");
+          "reference-solution/src/main/",
+          "src/test/java/paxoslab/student/MyFirstTest.java");
 
   /** The package's README, which warns that it contains the solution. */
   private static final String README = "docs/templates/staff-README.md";

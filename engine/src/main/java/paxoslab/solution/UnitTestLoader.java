@@ -1,12 +1,12 @@
 package paxoslab.solution;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.net.URL;
 import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.Map;
-import org.apache.commons.io.IOUtils;
-import org.apache.commons.io.function.Uncheck;
 import org.jspecify.annotations.Nullable;
 import paxoslab.guard.Guard;
 import paxoslab.solution.bytecode.CompiledClasses;
@@ -70,7 +70,11 @@ final class UnitTestLoader extends PeerClassLoader {
     if (file == null) {
       return null;
     } else if (parentOf(file.toString(), name).equals(testFolder)) {
-      return Uncheck.get(() -> IOUtils.toByteArray(file));
+      try (InputStream in = file.openStream()) {
+        return in.readAllBytes();
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
     } else if (name.startsWith(STUDENT_PREFIX) && !rewritten.containsKey(name)) {
       Map<String, byte[]> classes = ClassFiles.ofPackage(name, original);
       rewritten.putAll(
