@@ -45,12 +45,13 @@ import picocli.CommandLine.Spec;
 /** {@code lab export}: writes a run for what is not the lab; needs no screen. */
 @Command(
     name = "export",
-    description = "Export a recorded run as an image, an animation, a web page or a diagram.",
+    description = "Export a run as slides, an image, an animation, a web page or a diagram.",
     footer = {
       "",
       "The name of FILE chooses the format:",
       "  .png .svg   an image of one event, or the overview of a passing run",
       "  .gif        an animation of the run's steps",
+      "  .pdf        the run's slides as they are presented, one on each page",
       "  .html       a self-contained page that replays the run in any browser, and",
       "              asks the questions of a lecture on it",
       "  .mmd        a sequence diagram for Mermaid",
@@ -58,14 +59,15 @@ import picocli.CommandLine.Spec;
       "",
       "Examples:",
       "  ./lab export A07 --to a07.png --at 11",
+      "  ./lab export A07 --to talk.pdf --theme light",
       "  ./lab export 1 --to problem.html",
       "  ./lab export A07 --to bug.html --story",
       "  ./lab export A07 --to a07.gif --from 20 --until 51",
       "  ./lab export A07 --to ring.gif --cluster",
       "",
-      "A .gif has at most 300 steps, and an .html page 1,000 steps and 1,000 events.",
-      "Of a longer run they show those around --at, else around the violation, else the",
-      "first; the file says what it leaves out."
+      "A .gif has at most 300 steps, a .pdf 1,000, and an .html page 1,000 steps and",
+      "1,000 events. Of a longer run they show those around --at, else around the",
+      "violation, else the first; the file says what it leaves out."
     })
 final class ExportCommand implements Callable<Integer> {
   @Spec private CommandSpec spec;
@@ -107,13 +109,13 @@ final class ExportCommand implements Callable<Integer> {
   @Option(
       names = "--from",
       paramLabel = "EVENT",
-      description = "The first event in a .gif or .html; default: the run's first.")
+      description = "The first event in a .gif, .pdf or .html; default: the run's first.")
   private int from = TraceEvent.NONE;
 
   @Option(
       names = "--until",
       paramLabel = "EVENT",
-      description = "The last event in a .gif or .html; default: the run's last.")
+      description = "The last event in a .gif, .pdf or .html; default: the run's last.")
   private int until = TraceEvent.NONE;
 
   @Option(

@@ -10,6 +10,7 @@ public enum ExportKind {
   PNG,
   SVG,
   GIF,
+  PDF,
   HTML,
   SHIVIZ,
   MMD;

@@ -42,6 +42,7 @@ import paxoslab.visualizer.steps.Steps;
 public record RunExporter(Timeline timeline, SnapshotOptions options) {
 
   private static final int MOST_FRAMES = 300;
+  private static final int MOST_PAGES = 1_000;
 
   // The heights that an image needs at scale 1: around the lanes, for each, and for an object.
   private static final double MARGINS_HEIGHT = 200;
@@ -75,6 +76,11 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
       case GIF -> {
         ExportedSteps shown = talk(code, MOST_FRAMES, "a GIF");
         WholeFile.write(file, out -> GifWriter.write(frames(shown), out, percent));
+        return shown.truncationNotice();
+      }
+      case PDF -> {
+        ExportedSteps shown = talk(code, MOST_PAGES, "a PDF");
+        WholeFile.write(file, out -> PdfWriter.write(timeline.title(), pages(shown), out, percent));
         return shown.truncationNotice();
       }
       case HTML -> {
@@ -118,19 +124,34 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     return ExportedSteps.select(slides, timeline, code, options, maxSlides, exportName);
   }
 
-  /** One frame for each step; a violation and the last step are shown three times as long. */
-  private List<GifWriter.Frame> frames(ExportedSteps shown) {
+  /** The selected steps, or else the range's first event, and then a word on any that don't fit. */
+  private List<Step> slides(ExportedSteps shown) {
     List<Step> steps = new ArrayList<>(shown.numbers().stream().map(shown.steps()::get).toList());
-    if (steps.size() > 1 && steps.get(0).diagram() instanceof Content.Reveal start) {
-      // Previews show only the first frame, so the violation replaces the empty lanes of the start.
-      steps.set(0, shown.steps().atEvent(start.verdict()));
-    } else if (steps.isEmpty()) {
+    if (steps.isEmpty()) {
       steps.add(shown.steps().atEvent(options.range().excerpt(timeline, 1, options.at()).first()));
     }
     if (shown.omission().isPresent()) {
       Step last = steps.getLast();
       Slide notice = Slide.of(Wording.asHeadline(shown.omission().get()));
       steps.add(last.saying(notice, last.code()));
+    }
+    return steps;
+  }
+
+  private List<PdfWriter.Page> pages(ExportedSteps shown) {
+    SlidePainter painter =
+        new SlidePainter(timeline, shown.steps(), frame(), ImagePainter.measure());
+    return slides(shown).stream()
+        .map(slide -> new PdfWriter.Page(slide.text().sentence(), () -> painter.draw(slide)))
+        .toList();
+  }
+
+  /** One frame for each step; a violation and the last step are shown three times as long. */
+  private List<GifWriter.Frame> frames(ExportedSteps shown) {
+    List<Step> steps = slides(shown);
+    if (shown.numbers().size() > 1 && steps.get(0).diagram() instanceof Content.Reveal start) {
+      // Previews show only the first frame, so the violation replaces the empty lanes of the start.
+      steps.set(0, shown.steps().atEvent(start.verdict()));
     }
     SlidePainter painter =
         new SlidePainter(timeline, shown.steps(), frame(), ImagePainter.measure());

@@ -200,7 +200,7 @@ class CommandsTest {
     Path film = directory.resolve("x.mp4");
     assertThat(export(trace, "--to", film)).isEqualTo(2);
     assertThat(err.toString())
-        .contains("x.mp4: use a name that ends in .png, .svg, .gif, .html, .shiviz or .mmd");
+        .contains("x.mp4: use a name that ends in .png, .svg, .gif, .pdf, .html, .shiviz or .mmd");
     assertThat(film).doesNotExist();
   }
 
