@@ -16,6 +16,7 @@ import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.logs.NamedPositions;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.protocol.NodeState;
@@ -142,10 +143,15 @@ public final class ClusterDrawing {
    */
   public void showStep(Step current) {
     step = current;
-    if (instance >= 0
-        && current.diagram() instanceof Content.Stepwise diagram
-        && diagram.instance() >= 0) {
-      instance = diagram.instance();
+    int shown =
+        switch (current.diagram()) {
+          case Content.Stepwise diagram -> diagram.instance();
+          case Content.Ring ring when !ring.marks().isEmpty() ->
+              run.matter().paxosInstance(ring.marks().getFirst());
+          default -> -1;
+        };
+    if (instance >= 0 && shown >= 0) {
+      instance = shown;
       nodes = Protocol.of(run).nodes(now.index(), instance);
     }
     if (current.text().violation() == null) {
@@ -303,13 +309,23 @@ public final class ClusterDrawing {
    */
   private List<Flight> flights() {
     List<Flight> moving = RunAnimation.of(run).flights(now);
-    if (step == null || !(step.diagram() instanceof Content.Stepwise replay)) {
+    List<Arrow> own = step == null ? List.of() : messagesOf(step, run);
+    if (own.isEmpty() && !(step != null && step.diagram() instanceof Content.Stepwise)) {
       return moving;
     }
-    return replay.current().arrows().stream()
+    return own.stream()
         .filter(arrow -> arrow.start() <= now.index())
         .map(arrow -> Flight.find(arrow, moving).withRoutine(false))
         .toList();
+  }
+
+  /** The messages that a step is about; none if it shows whatever is in flight. */
+  public static List<Arrow> messagesOf(Step step, Timeline run) {
+    return switch (step.diagram()) {
+      case Content.Stepwise replay -> List.copyOf(replay.current().arrows());
+      case Content.Ring ring -> ring.marks().stream().flatMap(run.arrows()::leaving).toList();
+      default -> List.of();
+    };
   }
 
   private static void drawCaption(Pen pen, Slide caption, double width) {

@@ -313,7 +313,7 @@ record Plan(
   static boolean hasObject(Timeline run, Content content) {
     boolean wantsValues =
         switch (content) {
-          case Content.Stepwise _, Content.WhatIf _ -> false;
+          case Content.Stepwise _, Content.WhatIf _, Content.Ring _ -> false;
           case Content.Excerpt excerpt -> excerpt.isOfResults();
           case Content.Run _, Content.Lecture _ -> true;
         };

@@ -10,6 +10,7 @@ import paxoslab.lab.Labs;
 import paxoslab.trace.Trace;
 import paxoslab.util.files.WholeFile;
 import paxoslab.visualizer.playback.file.Note;
+import paxoslab.visualizer.playback.file.NotePlace;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 
@@ -47,6 +48,9 @@ record CourseGallery(Path root, Consumer<String> warnings) {
     Notes notes = Notes.of(added);
     for (Map.Entry<Integer, Note> entry : byEvent.entrySet()) {
       notes.put(entry.getKey(), entry.getValue());
+    }
+    for (Map.Entry<NotePlace, Note> entry : existingNotes.annotations().entrySet()) {
+      notes.annotate(entry.getKey(), entry.getValue());
     }
     Exhibit exhibit = Exhibit.correct(name, title);
     // The image needs the lab's declarations about its servers.

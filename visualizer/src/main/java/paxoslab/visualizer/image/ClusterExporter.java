@@ -93,6 +93,12 @@ public record ClusterExporter(
       Steps slides = Steps.of(run, stops, RunSources.NONE);
       drawing.showStep(slides.get(slides.firstStepFrom(noted + 1) - 1));
     }
+    stops
+        .annotationAt(moment.index())
+        .ifPresent(place -> {
+          Steps talk = Steps.talk(run, stops, RunSources.NONE);
+          drawing.showStep(talk.get(talk.slideOf(place).orElseThrow()));
+        });
     return drawing.draw(ClusterDrawing.Overlay.of(violation));
   }
 }

@@ -76,11 +76,14 @@ record HtmlExporter(
 
   static HtmlExporter of(Timeline run, RunSources sources, SnapshotOptions options) {
     RunSources code = sources.withoutReference();
+    LectureStops stops = LectureStops.of(run);
+    // The page of a long run adds the chapters to its steps.
+    boolean isTalk = !stops.notes().isEmpty() || RunChapters.of(run).isEmpty();
     return new HtmlExporter(
         run,
         code,
         ExportedSteps.select(
-            Steps.of(run, LectureStops.of(run), code),
+            isTalk ? Steps.talk(run, stops, code) : Steps.of(run, stops, code),
             run,
             code,
             options,

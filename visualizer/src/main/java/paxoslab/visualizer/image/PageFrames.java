@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.cluster.ChapterSlide;
 import paxoslab.visualizer.cluster.ClickableMessage;
 import paxoslab.visualizer.cluster.RingSlide;
+import paxoslab.visualizer.cluster.StepRing;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
@@ -178,14 +179,16 @@ final class PageFrames {
     int lastDrawnEvent = step.shown();
     Slide text = step.text();
     RingSlide ring = new RingSlide(timeline, notes, index, step.asks());
-    boolean onRing = steps.isLecture() && notes.view(index) == Note.View.CLUSTER;
+    boolean onRing = step.isLectureSlide() && notes.view(index) == Note.View.CLUSTER;
     String description =
         type == FrameType.SINGLE_EVENT ? new Captions(timeline).at(index) : text.sentence();
     if (step.isChapter()) {
       description += ". " + ChapterSlide.at(timeline, index).description();
     }
     Animation animation = null;
-    if (isSlide(type)) {
+    if (isSlide(type) && !step.isLectureSlide()) {
+      countSlide(text);
+    } else if (isSlide(type)) {
       description =
           onRing
               ? ring.description()
@@ -194,9 +197,7 @@ final class PageFrames {
         animation = onRing ? ringAnimation(ring) : diagramAnimation();
       }
       previousSlideEnd = lastDrawnEvent;
-      if (text.kind() != Slide.Kind.ANSWER) {
-        slideTitles.add(text.sentence());
-      }
+      countSlide(text);
     }
     all.add(
         new Frame(
@@ -216,6 +217,12 @@ final class PageFrames {
                 ? List.of(messageButtons(ring, parts.wide), messageButtons(ring, parts.narrow))
                 : List.of(),
             animation == null || animation.frames.isEmpty() ? null : animation));
+  }
+
+  private void countSlide(Slide text) {
+    if (text.kind() != Slide.Kind.ANSWER) {
+      slideTitles.add(text.sentence());
+    }
   }
 
   private boolean isSlide(FrameType type) {
@@ -239,7 +246,8 @@ final class PageFrames {
    * the violation. The violated rule, the event's source line and a link follow, where they apply.
    */
   private String sidePanelHtml(Step step, FrameType type) {
-    if (step.isChapter()) {
+    // The rule and the source line could answer a question.
+    if (!steps.isLecture() && (step.diagram().isRing() || step.asks())) {
       return "";
     }
     String html =
@@ -262,8 +270,12 @@ final class PageFrames {
   private List<List<Integer>> drawDiagrams(Step step, FrameType type) {
     if (step.code() != null || step.isOverview()) {
       return List.of(List.of(), List.of());
-    } else if (step.isChapter()) {
-      return parts.drawBoth(size -> ChapterSlide.at(timeline, step.index()).draw(size, measure));
+    } else if (step.diagram().isRing()) {
+      return parts.drawBoth(
+          size -> StepRing.draw(timeline, step.index(), step.diagram(), size, measure));
+    } else if (step.text().note() != null && talk().unfolds(step)) {
+      return parts.drawBoth(
+          new Diagram(timeline.unfolded(), measure), step.shown(), step.diagram());
     }
     // A diagram that was drawn for a note is specific to it, so the next event can't reuse it.
     boolean mayReusePrevious =
@@ -274,6 +286,11 @@ final class PageFrames {
       return all.getLast().drawings;
     }
     return parts.drawBoth(diagram, step.shown(), step.diagram());
+  }
+
+  private Steps talk() {
+    return timeline.cached(
+        List.of(PageFrames.class, code), () -> Steps.talk(timeline, notes, code));
   }
 
   private Animation ringAnimation(RingSlide ring) {

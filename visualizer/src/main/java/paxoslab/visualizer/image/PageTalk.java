@@ -49,24 +49,28 @@ final class PageTalk {
       wholeRunFrames.computeIfAbsent(number, _ -> frames.append(wholeRun.steps().get(number)));
     }
 
-    Steps talk = Steps.talk(run, LectureStops.NONE, code);
+    Steps talk = Steps.talk(run, LectureStops.of(run), code);
+    int plainSlides = Steps.talk(run, LectureStops.NONE, code).size();
     for (int number = 0; number < talk.size(); number++) {
       Step slide = talk.get(number);
       String place = talk.describePosition(number);
-      if (slide.isChapter()) {
+      int plainNumber = talk.plainNumber(number).orElse(-1);
+      if (slide.isChapter() && !slide.asks()) {
         int first = RunChapters.of(run).spanAround(slide.index()).first();
-        slides.add(new Stop(frames.append(slide), place, number, first));
-      } else {
-        // Both sequences end with the proof and the code.
-        Integer frame =
-            slide.isOverview()
-                ? wholeRunFrames.get(0)
-                : frames.frameByStep.get(own.size() - talk.size() + number);
-        int position = frame == null ? frames.append(slide) : frame;
-        slides.add(new Stop(position, place, /* chapter= */ 0, slide.index()));
+        slides.add(new Stop(frames.append(slide), place, plainNumber, first));
+        continue;
       }
+      // Both sequences end with the proof and the code.
+      Integer frame =
+          slide.isOverview()
+              ? wholeRunFrames.get(0)
+              : frames.frameByStep.get(own.size() - plainSlides + plainNumber);
+      int position = frame == null || slide.text().note() != null ? frames.append(slide) : frame;
+      if (slide.isOverview()) {
+        wholeRunFrames.put(0, position);
+      }
+      slides.add(new Stop(position, place, /* chapter= */ 0, slide.index()));
     }
-
     Steps byChapter = Steps.byChapter(run, code);
     for (int number = 1; number < byChapter.size(); number++) {
       Integer frame = wholeRunFrames.get(byChapter.numberInWholeRun(number));

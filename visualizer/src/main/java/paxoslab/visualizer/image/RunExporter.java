@@ -29,6 +29,7 @@ import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.file.NotePlace;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.steps.Step;
@@ -181,7 +182,12 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     LectureStops stops = LectureStops.of(timeline);
     boolean asked = options.at() != TraceEvent.NONE;
     int stop = asked || stops.notes().isEmpty() ? options.at() : stops.notes().lastKey();
-    if (stops.notes().containsKey(stop)) {
+    Optional<NotePlace> annotated = stops.annotationAt(options.at());
+    if (annotated.isPresent() && !stops.notes().containsKey(stop)) {
+      Steps talk = Steps.talk(timeline, stops, RunSources.NONE);
+      return new SlidePainter(timeline, talk, size, measure)
+          .draw(talk.get(talk.slideOf(annotated.get()).orElseThrow()));
+    } else if (stops.notes().containsKey(stop)) {
       Steps slides = Steps.of(timeline, stops, RunSources.NONE);
       int number = slides.firstStepFrom(stop);
       // An event that the user names shows its question, and the last stop its answer.

@@ -7,6 +7,7 @@ import paxoslab.visualizer.chapters.Chapter;
 import paxoslab.visualizer.chapters.RunChapters;
 import paxoslab.visualizer.cluster.ChapterSlide;
 import paxoslab.visualizer.cluster.RingSlide;
+import paxoslab.visualizer.cluster.StepRing;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
@@ -44,22 +45,42 @@ final class SlidePainter {
   }
 
   Drawing draw(Step step) {
-    List<Slide> texts = Stream.concat(tallestTexts.stream(), Stream.of(step.text())).toList();
+    List<Slide> texts =
+        Stream.concat(
+                tallestTexts.stream().filter(step.text()::sharesRoomWith), Stream.of(step.text()))
+            .toList();
     Snippet code = step.code();
     if (step.isOverview()) {
       return diagram.drawOverview(frame, step.text());
     } else if (code != null) {
       return diagram.drawCode(frame, step.shown(), code, step.text());
-    } else if (step.isChapter()) {
+    } else if (step.isChapter() && step.text().note() == null) {
       ChapterSlide slide = ChapterSlide.at(run, step.index());
       return stack(chapterHeader(slide.chapter(), step.text()), size -> slide.draw(size, measure));
-    } else if (steps.isLecture() && stops.view(step.index()) == Note.View.CLUSTER) {
-      RingSlide slide = new RingSlide(run, stops, step.index(), step.asks());
+    } else if (step.diagram().isRing()) {
       return stack(
-          diagram.drawHeader(frame, step.shown(), step.diagram(), step.text(), texts),
-          size -> slide.draw(size, measure));
+          noteHeading(step),
+          size -> StepRing.draw(run, step.index(), step.diagram(), size, measure));
+    } else if (step.isLectureSlide() && stops.view(step.index()) == Note.View.CLUSTER) {
+      RingSlide slide = new RingSlide(run, stops, step.index(), step.asks());
+      return stack(noteHeading(step), size -> slide.draw(size, measure));
+    } else if (step.isLectureSlide()) {
+      return stack(
+          noteHeading(step),
+          size ->
+              diagram
+                  .layOutSlide(
+                      size, step.shown(), step.diagram(), /* timed= */ false, /* lit= */ null)
+                  .drawing());
     }
-    return diagram.draw(frame, step.shown(), step.diagram(), step.text(), texts);
+    Diagram lanes = steps.unfolds(step) ? new Diagram(run.unfolded(), measure) : diagram;
+    return lanes.draw(frame, step.shown(), step.diagram(), step.text(), texts);
+  }
+
+  private Drawing noteHeading(Step step) {
+    String title =
+        run.trace().header().title() + run.scenarioAt(step.index()).map(" › "::concat).orElse("");
+    return NoteHeading.draw(title, step.text(), frame, measure);
   }
 
   private Drawing chapterHeader(Chapter chapter, Slide text) {

@@ -2,14 +2,17 @@ package paxoslab.visualizer.playback;
 
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.file.Note;
+import paxoslab.visualizer.playback.file.NotePlace;
 import paxoslab.visualizer.playback.file.Notes;
 
 /**
@@ -18,10 +21,31 @@ import paxoslab.visualizer.playback.file.Notes;
  *
  * @param withBookmarks all notes by event index, including plain bookmarks
  * @param notes the notes that have a text or a question
+ * @param annotations the notes on automatic pictures, which make no lecture of a run
  */
 public record LectureStops(
-    NavigableMap<Integer, Note> withBookmarks, NavigableMap<Integer, Note> notes) {
+    NavigableMap<Integer, Note> withBookmarks,
+    NavigableMap<Integer, Note> notes,
+    NavigableMap<NotePlace, Note> annotations) {
   public static final LectureStops NONE = new LectureStops(new TreeMap<>(), new TreeMap<>());
+
+  /** Stops without annotations. */
+  public LectureStops(
+      NavigableMap<Integer, Note> withBookmarks, NavigableMap<Integer, Note> notes) {
+    this(withBookmarks, notes, new TreeMap<>());
+  }
+
+  /** The events that have any kind of note. */
+  public NavigableSet<Integer> notedEvents() {
+    NavigableSet<Integer> events = new TreeSet<>(withBookmarks.keySet());
+    annotations.keySet().forEach(place -> events.add(place.event()));
+    return events;
+  }
+
+  /** The place of the first annotation of an event. */
+  public Optional<NotePlace> annotationAt(int index) {
+    return annotations.keySet().stream().filter(place -> place.event() == index).findFirst();
+  }
 
   /** The stops from the notes that the run was opened with. */
   public static LectureStops of(Timeline run) {
@@ -34,8 +58,12 @@ public record LectureStops(
     NavigableMap<Integer, Note> byEvent = source.all();
     byEvent.keySet().removeIf(event -> !run.has(event));
     NavigableMap<Integer, Note> withText = new TreeMap<>(byEvent);
-    withText.values().removeIf(note -> note.text().isEmpty() && note.ask().isEmpty());
-    return new LectureStops(byEvent, withText);
+    withText.values().removeIf(Note::isBookmark);
+    NavigableMap<NotePlace, Note> annotations = source.annotations();
+    annotations
+        .entrySet()
+        .removeIf(entry -> !run.has(entry.getKey().event()) || entry.getValue().isBookmark());
+    return new LectureStops(byEvent, withText, annotations);
   }
 
   /** The events that a note points to, as far as the run has them. */

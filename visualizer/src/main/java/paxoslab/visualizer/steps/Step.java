@@ -43,6 +43,11 @@ public record Step(
     return diagram.equals(Content.Run.CHAPTER);
   }
 
+  /** True for a slide that a lecture's note has drawn, unlike an annotated picture. */
+  public boolean isLectureSlide() {
+    return diagram instanceof Content.Lecture;
+  }
+
   /** True while its question waits for an answer. */
   public boolean asks() {
     return text.kind() == Slide.Kind.QUESTION;

@@ -11,9 +11,11 @@ import java.util.stream.IntStream;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.chapters.Chapter;
 import paxoslab.visualizer.chapters.RunChapters;
+import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.NotePlace;
 import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.RunSources;
 
@@ -22,15 +24,20 @@ import paxoslab.visualizer.playback.source.RunSources;
  * is built on request. A {@code number} identifies a step, and an {@code index} an event; both
  * start at 0.
  */
-public sealed interface Steps permits ChapterSteps, LectureSteps, ReplaySteps, StepsByChapter {
+public sealed interface Steps
+    permits AnnotatedSteps, ChapterSteps, LectureSteps, ReplaySteps, StepsByChapter {
   /**
    * The slides with which a run is presented: a lecture's, or a long run's chapters. A short run
-   * has only its {@linkplain #of steps}.
+   * has only its {@linkplain #of steps}. A lecturer's annotations are among them.
    */
   static Steps talk(Timeline run, LectureStops stops, RunSources code) {
-    return stops.notes().isEmpty() && !RunChapters.of(run).isEmpty()
-        ? run.cached(List.of(ChapterSteps.class, code), () -> new ChapterSteps(run, code))
-        : of(run, stops, code);
+    Steps plain =
+        stops.notes().isEmpty() && !RunChapters.of(run).isEmpty()
+            ? run.cached(List.of(ChapterSteps.class, code), () -> new ChapterSteps(run, code))
+            : of(run, stops, code);
+    return stops.annotations().isEmpty()
+        ? plain
+        : new AnnotatedSteps(plain, stops.annotations(), new NotedPictures(run, code));
   }
 
   /** The steps of the whole run, in the order of its chapters if it has any. */
@@ -126,6 +133,31 @@ public sealed interface Steps permits ChapterSteps, LectureSteps, ReplaySteps, S
   /** A step's number in {@link #all}, if these steps are the same ones in any order. */
   default int numberInWholeRun(int number) {
     return number;
+  }
+
+  /** The number of the slide that shows an annotation, after any question; empty if none does. */
+  default OptionalInt slideOf(NotePlace place) {
+    return OptionalInt.empty();
+  }
+
+  /** The number that a slide has without any annotations; empty if one has added it. */
+  default OptionalInt plainNumber(int number) {
+    return OptionalInt.of(number);
+  }
+
+  /**
+   * True if an annotation has added this step from the {@linkplain Timeline#unfolded unfolded} run.
+   */
+  default boolean unfolds(Step step) {
+    return false;
+  }
+
+  /** The diagram of a step at the level of events. */
+  default Content eventDiagram(Step step, Timeline run) {
+    // Concurrent instances would hide each other, so their events stay on the pages of the steps.
+    boolean isStore = run.isPaxos() && !run.isPaxosAlone();
+    boolean isLegible = !isStore && instances().size() < 2;
+    return isLegible && !step.isOverview() ? Content.Run.WHOLE : step.diagram();
   }
 
   private boolean precedesSections(int number) {

@@ -48,6 +48,7 @@ import paxoslab.visualizer.view.widgets.BackgroundRunner;
 final class ClusterScreen implements ClusterWindow, ClusterPlayer.Host {
   private final LabPane window;
   final LiveRuns liveRuns;
+  final LiveNotes liveNotes = new LiveNotes(this);
   final SlideClusters slideClusters;
   private final Path root = ProjectRoot.ofProcess();
 

@@ -40,7 +40,10 @@ final class KeyBindings {
       case O -> window.controls.files()::chooseTrace;
       case E -> window.controls.files()::export;
       case R -> window::reload;
-      case N -> window.showsRun() ? window.notes::openEditor : null;
+      case N ->
+          window.showsRun() || window.cluster.isShown()
+              ? new NoteTargets(window)::openEditor
+              : null;
       case C -> () -> CopySupport.copySelectionOr(window.screens.current());
       default -> null;
     };

@@ -23,7 +23,6 @@ import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.branch.Branch;
 import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.steps.StepCursor;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.ScreenSwitcher.Presentation;
@@ -108,8 +107,8 @@ final class LabPane extends BorderPane implements Appearance, WhatIfHost {
     this.gallery = gallery;
     this.settings = settings;
     lecture = new LectureController(player, notice, gallery, this::open);
-    player.notedEvents = () -> lecture.stops.withBookmarks().keySet();
-    notes = new NoteBar(player, lecture, this::switched);
+    player.notedEvents = () -> lecture.stops.notedEvents();
+    notes = new NoteBar(this::switched);
     controls = new WindowCommands(this, new RunFiles(this, settings, gallery));
     opener = new TraceOpener(this, new BackgroundExecutor("trace reader"), Platform::runLater);
     branches = new WhatIfController(solutions, this);
@@ -305,9 +304,7 @@ final class LabPane extends BorderPane implements Appearance, WhatIfHost {
 
   @Override
   public boolean showsLectureOnRing() {
-    return screen() == screens.slide
-        && player.isLecture()
-        && lecture.stops.view(index()) == Note.View.CLUSTER;
+    return screen() == screens.slide && screens.slide.showsRing();
   }
 
   private boolean showsWhatIf() {

@@ -5,17 +5,23 @@ import static paxoslab.visualizer.view.widgets.MoveDirection.FORWARDS;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.cli.common.FileErrors;
 import paxoslab.trace.StoredIds;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.Note;
+import paxoslab.visualizer.playback.file.NotePlace;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.steps.Step;
+import paxoslab.visualizer.steps.StepCursor;
+import paxoslab.visualizer.steps.Steps;
 import paxoslab.visualizer.view.start.CourseLectures;
 import paxoslab.visualizer.view.widgets.MoveDirection;
 import paxoslab.visualizer.view.widgets.Toast;
@@ -115,17 +121,57 @@ final class LectureController {
     }
   }
 
-  /** The note on the current event, or null. */
+  /**
+   * Saves the note on a picture, or removes it if {@code note} is null. A note without words is a
+   * bookmark on its event. Reports any failure.
+   */
+  void saveAnnotation(NotePlace place, @Nullable Note note) {
+    if (notes == null) {
+      return;
+    }
+    StepCursor cursor = player.cursor();
+    OptionalInt plainSlide =
+        cursor.isOnStep() ? cursor.steps().plainNumber(cursor.number()) : OptionalInt.empty();
+    boolean isBookmark = note != null && note.isBookmark();
+    Note bookmark = new Note("");
+    try {
+      notes.annotate(place, isBookmark ? null : note);
+      if (bookmark.equals(Objects.requireNonNullElse(notes.ownNote(place.event()), bookmark))) {
+        notes.put(place.event(), isBookmark ? bookmark : null);
+      }
+    } catch (IOException e) {
+      notice.show("the note can't be kept in " + notes.file() + ": " + FileErrors.describe(e));
+    }
+    stops = LectureStops.of(notes, player.run().timeline());
+    player.useLectureStops(stops);
+    Steps slides = player.cursor().steps();
+    IntStream samePicture =
+        IntStream.range(0, slides.size())
+            .filter(
+                number -> plainSlide.isPresent() && slides.plainNumber(number).equals(plainSlide));
+    IntStream.concat(slides.slideOf(place).stream(), samePicture)
+        .findFirst()
+        .ifPresent(player::goToStep);
+  }
+
+  /** A copy of the notes, with those written since the run was opened; null if it has no file. */
+  @Nullable Notes copyOfNotes() {
+    return notes == null ? null : notes.copy();
+  }
+
+  /** The note on the current event or picture, or null. */
   @Nullable Note currentNote() {
-    return stops.withBookmarks().get(player.index());
+    Note annotation =
+        stops.annotations().isEmpty() ? null : stops.annotations().get(player.notePlace());
+    return annotation == null ? stops.withBookmarks().get(player.index()) : annotation;
   }
 
   /** Goes to the next event with a note, or to the one before. */
   void goToAdjacentNote(MoveDirection direction) {
     Integer next =
         direction.isForwards()
-            ? stops.withBookmarks().higherKey(player.index())
-            : stops.withBookmarks().lowerKey(player.index());
+            ? stops.notedEvents().higher(player.index())
+            : stops.notedEvents().lower(player.index());
     if (next != null) {
       player.goTo(next);
     }

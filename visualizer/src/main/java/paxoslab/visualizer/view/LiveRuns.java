@@ -168,22 +168,36 @@ final class LiveRuns implements ClusterWindow.Runs {
 
   /** Writes a run to a new file, and returns the notice for the user. */
   private String write(LiveSession session, long untilMicros) {
+    Path file = newFile(session);
+    try {
+      TraceWriter.write(file, session.run(untilMicros));
+      addRecent(file);
+      return "Saved. To continue later: " + command("view --live", file);
+    } catch (IOException e) {
+      return "can't save " + file + ": " + FileErrors.describe(e);
+    }
+  }
+
+  /** An unused name for a live run's file. */
+  Path newFile(LiveSession session) {
     String id = session.cluster().test().id();
     Path file = settings.file(id + "-1.jsonl");
     for (int number = 2; Files.exists(file); number++) {
       file = settings.file(id + "-" + number + ".jsonl");
     }
-    try {
-      TraceWriter.write(file, session.run(untilMicros));
-      settings.addRecent(file);
-      Path displayPath =
-          file.toAbsolutePath().startsWith(root) ? root.relativize(file.toAbsolutePath()) : file;
-      Shell shell = Shell.ofProcess();
-      return "Saved. To continue later: %s view --live %s"
-          .formatted(shell.launcher(), shell.path(displayPath));
-    } catch (IOException e) {
-      return "can't save " + file + ": " + FileErrors.describe(e);
-    }
+    return file;
+  }
+
+  void addRecent(Path file) throws IOException {
+    settings.addRecent(file);
+  }
+
+  /** A command line that the user can type, with a file as its last argument. */
+  String command(String arguments, Path file) {
+    Path displayPath =
+        file.toAbsolutePath().startsWith(root) ? root.relativize(file.toAbsolutePath()) : file;
+    Shell shell = Shell.ofProcess();
+    return String.join(" ", shell.launcher(), arguments, shell.path(displayPath));
   }
 
   /** Saves the last live run if it has unsaved commands; the start screen then offers it. */

@@ -8,27 +8,21 @@ import javafx.scene.input.KeyCode;
 import javafx.scene.layout.HBox;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.playback.file.Note;
-import paxoslab.visualizer.playback.file.Notes;
-import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.widgets.KeyPresses;
 import paxoslab.visualizer.view.widgets.Styles;
 
 /** The editor for a lecturer's note on an event. It opens on request. */
 final class NoteBar extends HBox {
-  private final PlaybackController player;
-  private final LectureController lecture;
   private final Runnable onClosed;
   private final Label eventLabel = new Label();
   private final TextField textField =
       createField("note", "what to say here, or nothing for a bookmark");
-  private final TextField questionField = createField("ask", "a question");
+  private final TextField questionField =
+      createField("ask", "a question, which hides what this slide shows");
   private final TextField answerField = createField("answer", "its answer");
-  private int eventId;
-  private Note originalNote = new Note("");
+  private NoteTarget target = new NoteTarget("", new Note(""), /* allowsQuestion= */ true, _ -> {});
 
-  NoteBar(PlaybackController player, LectureController lecture, Runnable onClosed) {
-    this.player = player;
-    this.lecture = lecture;
+  NoteBar(Runnable onClosed) {
     this.onClosed = onClosed;
     getStyleClass().addAll("bar", "note-bar");
     KeyPresses.bind(this, KeyCode.ESCAPE, this::close);
@@ -51,18 +45,12 @@ final class NoteBar extends HBox {
     return Styles.growing(field);
   }
 
-  /** Opens the editor for the current event. */
-  void openEditor() {
-    OpenRun run = player.run();
-    Notes notes = run.timeline().size() == 0 ? null : lecture.editableNotes();
-    if (notes == null) {
-      return;
-    }
-    player.pause();
-    eventId = run.index();
-    Note note = notes.ownNote(eventId);
-    originalNote = note == null ? new Note("") : note;
-    eventLabel.setText("Note on event " + eventId);
+  void openEditor(NoteTarget newTarget) {
+    target = newTarget;
+    Note originalNote = target.note();
+    eventLabel.setText(target.title());
+    Styles.setShown(questionField, target.allowsQuestion());
+    Styles.setShown(answerField, target.allowsQuestion());
     textField.setText(originalNote.text());
     questionField.setText(originalNote.ask());
     answerField.setText(originalNote.answer());
@@ -76,10 +64,12 @@ final class NoteBar extends HBox {
    * the file.
    */
   private Note editedNote() {
-    return originalNote.withWording(
-        textField.getText().strip(),
-        questionField.getText().strip(),
-        answerField.getText().strip());
+    return target
+        .note()
+        .withWording(
+            textField.getText().strip(),
+            questionField.getText().strip(),
+            answerField.getText().strip());
   }
 
   private void close() {
@@ -89,7 +79,7 @@ final class NoteBar extends HBox {
 
   /** Saves a note and closes the editor. Null removes the note. */
   private void saveAndClose(@Nullable Note note) {
-    lecture.saveNote(eventId, note);
+    target.save().accept(note);
     close();
   }
 }

@@ -20,7 +20,9 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.overview.OverviewTarget;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Playhead;
+import paxoslab.visualizer.playback.file.NotePlace;
 import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.steps.NotedPictures;
 import paxoslab.visualizer.steps.OverviewStep;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.StepCursor;
@@ -124,7 +126,8 @@ final class PlaybackController implements Playback {
   /** The name of the current level. */
   String detailLabel() {
     return switch (detail()) {
-      case CHAPTERS -> isLecture() ? "slides" : "chapters";
+      case CHAPTERS ->
+          isLecture() || RunChapters.of(run.timeline()).isEmpty() ? "slides" : "chapters";
       case STEPS -> "steps";
       case EVENTS -> "events";
     };
@@ -246,17 +249,22 @@ final class PlaybackController implements Playback {
   /** The part of the run to draw now. */
   Content content() {
     Step step = cursor().current();
-    // Concurrent instances would hide each other, so their events stay on the pages of the steps.
-    boolean isStore = run.timeline().isPaxos() && !run.timeline().isPaxosAlone();
-    boolean isLegible = !isStore && cursor().steps().instances().size() < 2;
-    return detail() == Detail.EVENTS && isLegible && !step.isOverview()
-        ? Content.Run.WHOLE
+    return detail() == Detail.EVENTS
+        ? cursor().steps().eventDiagram(step, run.timeline())
         : step.diagram();
+  }
+
+  /** Where a note on the current picture is stored. */
+  NotePlace notePlace() {
+    return new NotedPictures(run.timeline(), run.quotableSources())
+        .placeOf(cursor(), sequence().picture(run.timeline()));
   }
 
   /** The diagram that draws {@link #content}. A violation's proof needs the clients. */
   Diagram diagram() {
-    if (!sequence().unfolds(run.timeline()) || content().equals(Content.Run.PROOF)) {
+    boolean unfolds =
+        sequence().unfolds(run.timeline()) || cursor().steps().unfolds(cursor().current());
+    if (!unfolds || content().equals(Content.Run.PROOF)) {
       return run.diagram();
     } else if (unfoldedDiagram == null) {
       unfoldedDiagram = new Diagram(run.timeline().unfolded(), CanvasPainter.measure());
@@ -285,7 +293,10 @@ final class PlaybackController implements Playback {
     if (!notes.equals(stops)) {
       stops = notes;
       origins.clear();
-      cursor = null;
+      // The levels below the slides don't depend on the notes, so the user stays on their step.
+      if (cursor != null && cursor.steps() != steps()) {
+        cursor = null;
+      }
     }
   }
 

@@ -20,6 +20,7 @@ import paxoslab.visualizer.image.RunExporter;
 import paxoslab.visualizer.image.SnapshotOptions;
 import paxoslab.visualizer.image.ViolationPage;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.view.run.OpenRun;
 import paxoslab.visualizer.view.widgets.BackgroundExecutor;
 import paxoslab.visualizer.view.widgets.SaveDialog;
@@ -99,6 +100,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
     if (!window.branches.isShown() && window.player.cursor().current().isOverview()) {
       eventId = TraceEvent.NONE;
     }
+    Notes notes = window.lecture.copyOfNotes();
     SnapshotOptions defaults = SnapshotOptions.DEFAULT;
     SnapshotOptions options =
         new SnapshotOptions(eventId, defaults.width(), defaults.height(), window.theme());
@@ -110,7 +112,7 @@ record RunFiles(LabPane window, Settings settings, Path gallery) {
         () -> {
           try {
             // A timeline isn't thread-safe.
-            Timeline timelineCopy = new Timeline(run.timeline().trace(), run.timeline().notes());
+            Timeline timelineCopy = new Timeline(run.timeline().trace(), notes);
             if (violationPage) {
               WholeFile.write(file, ViolationPage.render(timelineCopy, run.quotableSources()));
               return "wrote " + file;

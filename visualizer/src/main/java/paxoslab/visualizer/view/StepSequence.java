@@ -5,6 +5,7 @@ import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.NotePlace;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.steps.Steps;
 
@@ -30,7 +31,9 @@ enum StepSequence {
 
   /** The sequence with the least detail, at which a run opens. */
   static StepSequence topOf(Timeline run, LectureStops stops) {
-    if (!stops.notes().isEmpty() || !RunChapters.of(run).isEmpty()) {
+    if (!stops.notes().isEmpty()
+        || !stops.annotations().isEmpty()
+        || !RunChapters.of(run).isEmpty()) {
       return TALK;
     }
     return Findings.mainViolation(run.trace()).isPresent() ? TO_VIOLATION : BY_CHAPTER;
@@ -42,6 +45,18 @@ enum StepSequence {
       case BY_INSTANCE -> !run.isPaxosAlone();
       case EVENTS -> GroupLanes.areUsed(run);
       case TALK, BY_CHAPTER, TO_VIOLATION -> false;
+    };
+  }
+
+  /** The kind of picture that its ordinary steps are, in a notes file. */
+  NotePlace.Picture picture(Timeline run) {
+    boolean isFailing = Findings.mainViolation(run.trace()).isPresent();
+    NotePlace.Picture ofWholeRun = isFailing ? NotePlace.Picture.DETAIL : NotePlace.Picture.STEP;
+    return switch (this) {
+      case TALK, TO_VIOLATION -> NotePlace.Picture.STEP;
+      case BY_CHAPTER -> ofWholeRun;
+      case BY_INSTANCE -> unfolds(run) ? NotePlace.Picture.BALLOTS : ofWholeRun;
+      case EVENTS -> NotePlace.Picture.EVENT;
     };
   }
 

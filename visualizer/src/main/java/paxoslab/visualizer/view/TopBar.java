@@ -131,14 +131,17 @@ final class TopBar extends HBox {
                 "Export the violation as a page", controls.files()::exportViolationPage));
     List<MenuItem> itemsNeedingRun =
         List.of(
-            Styles.menuItem("Note on this event (Ctrl+N)", window.notes::openEditor),
+            Styles.menuItem("Note on this slide (Ctrl+N)", new NoteTargets(window)::openEditor),
             Styles.menuItem("Search the events (/)", screens::openSearch),
-            Styles.menuItem("Export as an image or page (Ctrl+E)", controls.files()::export));
+            Styles.menuItem(
+                "Export as slides, an image or a page (Ctrl+E)", controls.files()::export));
     menu.setOnShowing(_ -> {
       boolean hasViolation =
           window.showsRun() && !window.run().timeline().findingIndexes().isEmpty();
       itemsNeedingViolation.forEach(item -> item.setVisible(hasViolation));
       itemsNeedingRun.forEach(item -> item.setDisable(!window.showsRun()));
+      // The cluster view takes notes too.
+      itemsNeedingRun.getFirst().setDisable(!window.showsRun() && !window.cluster.isShown());
     });
     if (CourseLectures.teachesPaxos()) {
       menu.getItems().add(Styles.menuItem("Play by hand (L)", controls::resumeInteractiveRun));

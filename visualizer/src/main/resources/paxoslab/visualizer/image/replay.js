@@ -45,7 +45,7 @@ function stepsOfChapter(number) {
 
 function showAddress() {
   const [, chapter, ofChapter] = location.hash.match(/^#chapter-(\d+)(?:-step-(\d+))?$/) ?? [];
-  const inChapter = ofChapter ? stepsOfChapter(Number(chapter))[ofChapter - 1] : talkStops[chapter];
+  const inChapter = ofChapter ? stepsOfChapter(Number(chapter))[ofChapter - 1] : page.talk.find(slide => slide.chapter === Number(chapter))?.frame;
   if (inChapter !== undefined) return show(inChapter, ofChapter ? chapterStops : talkStops);
   if (location.hash === "#overview" && hasOverview) return showOverview();
   const [, number, key] = location.hash.match(/^#what-if-(\d+)(?:-(\d))?$/) ?? [];

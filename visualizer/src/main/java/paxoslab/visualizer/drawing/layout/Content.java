@@ -43,6 +43,11 @@ public sealed interface Content {
     return null;
   }
 
+  /** True if the ring replaces the lanes. */
+  default boolean isRing() {
+    return this == Run.CHAPTER || this instanceof Ring;
+  }
+
   /** True while the audience is asked what happens next, so that violations must be hidden. */
   default boolean asks() {
     return false;
@@ -177,6 +182,14 @@ public sealed interface Content {
       return earlier.and(current).eventsFrom(firstEvent);
     }
   }
+
+  /**
+   * A moment of the cluster view, which replaces the lanes.
+   *
+   * @param micros the virtual time, which says how far the messages have come
+   * @param marks the sends of the messages to draw; empty for those that are in flight
+   */
+  record Ring(double micros, List<Integer> marks, boolean asks) implements Content {}
 
   /** A run in which the user chooses the fate of messages. */
   record WhatIf(BitSet events, @Nullable List<Integer> marks, WhatIfLayout layout)

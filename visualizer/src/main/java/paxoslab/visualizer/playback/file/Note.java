@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile.Fields;
@@ -156,6 +157,16 @@ public record Note(
         newWhatIf.isPresent() ? newWhatIf.getAsInt() : null);
   }
 
+  /** True if it has neither a text nor a question, and so gets no slide. */
+  public boolean isBookmark() {
+    return text.isEmpty() && ask.isEmpty();
+  }
+
+  /** True if it has only what the visualizer's editor can write. */
+  boolean hasOnlyWording() {
+    return equals(new Note(text, ask, List.of(), /* right= */ 0, answer));
+  }
+
   /** True if the note has no question and uses its choices as labels for its marks. */
   public boolean labelsMarks() {
     return ask.isEmpty() && !choices.isEmpty();
@@ -165,7 +176,13 @@ public record Note(
    * Parses a note, except {@code event}, {@code marks} and {@code whatIf}, which the caller reads.
    */
   public static Note parse(Fields json) {
-    json.allowOnly(FIELDS);
+    return parse(json, Set.of());
+  }
+
+  /** The same if the caller reads some further fields. */
+  static Note parse(Fields json, Set<String> furtherFields) {
+    json.allowOnly(
+        Stream.concat(FIELDS.stream(), furtherFields.stream()).collect(Collectors.toSet()));
     List<String> choices = json.values("choices", STRING_ADVICE, Optional::of);
     int right = Objects.requireNonNullElse(json.integer("right", 0), 0);
     if (right > choices.size()) {

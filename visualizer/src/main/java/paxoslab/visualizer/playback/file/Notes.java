@@ -1,6 +1,5 @@
 package paxoslab.visualizer.playback.file;
 
-import com.google.gson.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,22 +7,22 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.config.JsonFile;
 import paxoslab.config.JsonFile.Fields;
 import paxoslab.os.HeldFiles;
-import paxoslab.report.ResultsFile;
 import paxoslab.trace.StoredIds;
 import paxoslab.trace.Trace;
 import paxoslab.util.TextDecoder;
-import paxoslab.util.files.WholeFile;
 import paxoslab.visualizer.playback.file.EventAnchors.Anchor;
 
 /**
@@ -44,8 +43,9 @@ import paxoslab.visualizer.playback.file.EventAnchors.Anchor;
  * them.
  */
 public final class Notes {
-  private static final String FORMAT = "paxoslab-notes";
-  private static final int VERSION = 1;
+
+  /** A lecturer who wrote more notes than this in the first version has made a lecture of them. */
+  private static final int MAX_NOTES_TO_CONVERT = 3;
 
   /** The advice in the error message for an invalid event id. */
   private static final String EVENT_ID_ADVICE =
@@ -56,6 +56,11 @@ public final class Notes {
 
   /** The notes in {@link #file}, by event id. */
   private final TreeMap<Integer, Note> notes = new TreeMap<>();
+
+  /** The notes in {@link #file} that name a picture. */
+  private final TreeMap<NotePlace, Note> annotations = new TreeMap<>();
+
+  private int version = NotesJson.VERSION;
 
   /** For each event id in the file, the number of the line that mentions it. */
   private final Map<Integer, Integer> lineByEventId = new HashMap<>();
@@ -100,7 +105,31 @@ public final class Notes {
       notes.shipped.storedIds = storedIds;
     }
     notes.relocateTo(new EventAnchors(run, storedIds));
+    notes.convertFirstVersion(run);
     return notes;
+  }
+
+  /**
+   * The first version's editor didn't store the step on which a note was written. If that editor,
+   * which alone writes anchors, has made a few notes, they become annotations of their steps.
+   */
+  private void convertFirstVersion(Trace run) {
+    Map<Integer, Note> worded = new TreeMap<>(notes);
+    worded.values().removeIf(Note::isBookmark);
+    if (version == NotesJson.FIRST_VERSION
+        && shipped == null
+        && !anchors.isEmpty()
+        && worded.size() <= MAX_NOTES_TO_CONVERT
+        && notes.values().stream().allMatch(Note::hasOnlyWording)) {
+      worded.forEach((event, note) -> {
+        boolean isViolation =
+            run.failure().filter(failure -> storedIds.storedId(failure.at()) == event).isPresent();
+        annotations.put(
+            new NotePlace(event, isViolation ? NotePlace.Picture.PROOF : NotePlace.Picture.STEP),
+            note);
+        notes.remove(event);
+      });
+    }
   }
 
   /**
@@ -138,6 +167,10 @@ public final class Notes {
     anchors.putAll(matchByOldId);
     notes.replaceAll((_, note) -> note.renumbered(event -> OptionalInt.of(newId.apply(event))));
     renumber(notes, newId);
+    Map<NotePlace, Note> moved =
+        renumbered(annotations, event -> OptionalInt.of(newId.apply(event)));
+    annotations.clear();
+    annotations.putAll(moved);
     renumber(anchors, newId);
     renumber(lineByEventId, newId);
   }
@@ -146,6 +179,16 @@ public final class Notes {
     Map<Integer, T> before = new HashMap<>(byId);
     byId.clear();
     before.forEach((id, value) -> byId.put(newId.apply(id), value));
+  }
+
+  private static TreeMap<NotePlace, Note> renumbered(
+      Map<NotePlace, Note> byPlace, IntFunction<OptionalInt> newId) {
+    TreeMap<NotePlace, Note> renumbered = new TreeMap<>();
+    byPlace.forEach((place, note) ->
+        newId
+            .apply(place.event())
+            .ifPresent(event -> renumbered.put(place.withEvent(event), note.renumbered(newId))));
+    return renumbered;
   }
 
   private static Notes read(Path trace, String suffix) throws IOException {
@@ -165,14 +208,19 @@ public final class Notes {
    * Fills this object from the file's JSON. {@link Fields} collects the errors, each with advice.
    */
   private Notes parse(Fields json) {
-    Integer version = json.integer("version", 1);
-    if (version != null && version > VERSION) {
+    version =
+        Objects.requireNonNullElse(
+            json.integer("version", NotesJson.FIRST_VERSION), NotesJson.FIRST_VERSION);
+    if (version > NotesJson.VERSION) {
       String error = "version is %d, and this version of Paxos Lab reads %d; update it";
-      json.reportError("version", error.formatted(version, VERSION));
+      json.reportError("version", error.formatted(version, NotesJson.VERSION));
       return this;
     }
     json.require("notes").allowOnly(Set.of("format", "version", "lecture", "notes", "anchors"));
-    json.value("format", "write " + FORMAT, text -> Optional.of(text).filter(FORMAT::equals));
+    json.value(
+        "format",
+        "write " + NotesJson.FORMAT,
+        text -> Optional.of(text).filter(NotesJson.FORMAT::equals));
     isShipped = Boolean.TRUE.equals(json.flag("lecture"));
     json.items("notes", "a note").forEach(this::parseNote);
     json.values("anchors", "delete it", Anchor::parse)
@@ -183,7 +231,7 @@ public final class Notes {
   private void parseNote(Fields json) {
     Integer whatIf = json.value("whatIf", EVENT_ID_ADVICE, Notes::parseEventId);
     Note note =
-        Note.parse(json.require("event"))
+        Note.parse(json.require("event"), NotePlace.FIELDS)
             .withEventIds(json.values("marks", EVENT_ID_ADVICE, Notes::parseEventId), whatIf);
     if (whatIf != null) {
       lineByEventId.put(whatIf, json.line("whatIf"));
@@ -192,7 +240,8 @@ public final class Notes {
     note.marks().forEach(mark -> lineByEventId.put(mark, json.line("marks")));
     if (event != null) {
       lineByEventId.put(event, json.line("event"));
-      if (notes.put(event, note) != null) {
+      NotePlace place = NotePlace.parse(event, json).orElse(null);
+      if ((place == null ? notes.put(event, note) : annotations.put(place, note)) != null) {
         json.reportError("event", "event %d has two notes; make them one".formatted(event));
       }
     }
@@ -214,7 +263,7 @@ public final class Notes {
     missingIds.forEach(id -> warnings.add(missingEventWarning(id, lastId)));
 
     List<String> uncertainNotes = new ArrayList<>();
-    for (Map.Entry<Integer, Note> entry : notes.entrySet()) {
+    for (Map.Entry<Integer, Note> entry : entries()) {
       if (referencedIds(entry.getKey(), entry.getValue())
           .anyMatch(id -> uncertainIds.contains(id) && !missingIds.contains(id))) {
         uncertainNotes.add(entry.getKey() + " (" + excerpt(entry.getValue()) + ")");
@@ -227,7 +276,8 @@ public final class Notes {
   }
 
   private String missingEventWarning(int id, int lastId) {
-    String verb = notes.containsKey(id) ? "has a note on" : "marks";
+    String verb =
+        entries().stream().anyMatch(entry -> entry.getKey() == id) ? "has a note on" : "marks";
     String reason = id > lastId ? "the run ends with " + lastId : "the trace lacks it";
     return "%s:%d: %s event %d, but %s".formatted(file, lineByEventId.get(id), verb, id, reason);
   }
@@ -248,6 +298,23 @@ public final class Notes {
   private static Stream<Integer> referencedIds(int event, Note note) {
     return Stream.of(Stream.of(event), note.marks().stream(), Stream.ofNullable(note.whatIf()))
         .flatMap(ids -> ids);
+  }
+
+  /** The notes and the annotations of this file, each with its event's id. */
+  private List<Map.Entry<Integer, Note>> entries() {
+    List<Map.Entry<Integer, Note>> entries = new ArrayList<>(notes.entrySet());
+    annotations.forEach((place, note) -> entries.add(Map.entry(place.event(), note)));
+    return entries;
+  }
+
+  /** A copy for another thread to read, which later edits don't change. */
+  public Notes copy() {
+    Notes copy = new Notes(trace, file);
+    copy.notes.putAll(notes);
+    copy.annotations.putAll(annotations);
+    copy.storedIds = storedIds;
+    copy.shipped = shipped;
+    return copy;
   }
 
   /** The file of the run that the notes are on. */
@@ -282,14 +349,30 @@ public final class Notes {
    * @param note null to remove the note
    */
   public void put(int event, @Nullable Note note) throws IOException {
-    putStored(
-        storedIds.storedId(event),
-        note == null ? null : note.renumbered(id -> OptionalInt.of(storedIds.storedId(id))));
+    Note stored = toStored(note);
+    notes.compute(storedIds.storedId(event), (_, _) -> stored);
+    save(storedIds.storedId(event), stored);
   }
 
-  private void putStored(int event, @Nullable Note note) throws IOException {
-    notes.compute(event, (_, _) -> note);
-    if (notes.isEmpty()) {
+  /** The lecturer's annotations. They aren't among {@link #all}. */
+  public TreeMap<NotePlace, Note> annotations() {
+    return renumbered(annotations, storedIds::id);
+  }
+
+  /** Like {@link #put}, for an annotation. */
+  public void annotate(NotePlace place, @Nullable Note note) throws IOException {
+    int event = storedIds.storedId(place.event());
+    Note stored = toStored(note);
+    annotations.compute(place.withEvent(event), (_, _) -> stored);
+    save(event, stored);
+  }
+
+  private @Nullable Note toStored(@Nullable Note note) {
+    return note == null ? null : note.renumbered(id -> OptionalInt.of(storedIds.storedId(id)));
+  }
+
+  private void save(int event, @Nullable Note note) throws IOException {
+    if (notes.isEmpty() && annotations.isEmpty()) {
       HeldFiles.delete(file);
       return;
     }
@@ -299,13 +382,13 @@ public final class Notes {
       referencedIds(event, note).forEach(anchors::remove);
       addMissingAnchors(runAnchors);
     }
-    List<String> anchorTexts = anchors.values().stream().map(Anchor::text).toList();
-    write(file, /* lecture= */ null, notes, anchorTexts.isEmpty() ? null : anchorTexts);
+    NotesJson.own(notes, annotations, anchors.values().stream().map(Anchor::text).toList())
+        .write(file);
   }
 
   /** Computes an anchor for each referenced id that has none, unless the id is uncertain. */
   private void addMissingAnchors(EventAnchors run) {
-    for (Map.Entry<Integer, Note> entry : notes.entrySet()) {
+    for (Map.Entry<Integer, Note> entry : entries()) {
       for (int id : referencedIds(entry.getKey(), entry.getValue()).toList()) {
         if (!uncertainIds.contains(id) && !anchors.containsKey(id)) {
           run.anchorOf(id).ifPresent(anchor -> anchors.put(id, anchor));
@@ -316,26 +399,6 @@ public final class Notes {
 
   /** Writes a notes file that ships with Paxos Lab. The notes are keyed by event id. */
   public static void writeShipped(Path file, Map<Integer, Note> notes) throws IOException {
-    write(file, /* lecture= */ true, notes, /* anchors= */ null);
+    NotesJson.shipped(notes).write(file);
   }
-
-  private static void write(
-      Path file,
-      @Nullable Boolean lecture,
-      Map<Integer, Note> notes,
-      @Nullable List<String> anchors)
-      throws IOException {
-    List<JsonObject> json =
-        notes.entrySet().stream().map(entry -> entry.getValue().toJson(entry.getKey())).toList();
-    FileContents contents = new FileContents(FORMAT, VERSION, lecture, json, anchors);
-    WholeFile.write(file, ResultsFile.GSON.toJson(contents) + "\n");
-  }
-
-  /** The JSON structure of a notes file. Null fields are omitted. */
-  private record FileContents(
-      String format,
-      int version,
-      @Nullable Boolean lecture,
-      List<JsonObject> notes,
-      @Nullable List<String> anchors) {}
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -71,6 +72,18 @@ public record Slide(
   /** The question that this slide answers; else empty. */
   public String question() {
     return kind == Kind.ANSWER && note != null ? note.ask() : "";
+  }
+
+  /**
+   * True if two slides keep the same room for their texts, so that the picture doesn't move between
+   * them. A note with a question or a list needs more room than the others should leave empty.
+   */
+  public boolean sharesRoomWith(Slide other) {
+    return (!needsOwnRoom() && !other.needsOwnRoom()) || Objects.equals(note, other.note);
+  }
+
+  private boolean needsOwnRoom() {
+    return note != null && (!note.ask().isEmpty() || note.labelsMarks() || violation != null);
   }
 
   /** Further reading, which is hidden while a question is open. */

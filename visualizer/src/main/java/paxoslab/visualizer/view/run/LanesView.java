@@ -15,7 +15,7 @@ import javafx.scene.control.Tooltip;
 import javafx.scene.input.ScrollEvent;
 import javafx.util.Duration;
 import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.cluster.ChapterSlide;
+import paxoslab.visualizer.cluster.StepRing;
 import paxoslab.visualizer.drawing.Diagram;
 import paxoslab.visualizer.drawing.DiagramLayout;
 import paxoslab.visualizer.drawing.DiagramLayout.ArrowHit;
@@ -175,15 +175,15 @@ public final class LanesView extends CanvasView {
 
   /** False while the overview, a chapter's ring or the student's code replaces the diagram. */
   public boolean showsLanes() {
-    return codeSnippet == null && !showsOverview() && !content().equals(Content.Run.CHAPTER);
+    return codeSnippet == null && !showsOverview() && !content().isRing();
   }
 
   private Drawing draw(DrawingOptions frame) {
     if (showsOverview()) {
       return overview.draw();
-    } else if (content().equals(Content.Run.CHAPTER)) {
-      return ChapterSlide.at(run.timeline(), currentIndex.getAsInt())
-          .draw(frame, CanvasPainter.measure());
+    } else if (content().isRing()) {
+      return StepRing.draw(
+          run.timeline(), currentIndex.getAsInt(), content(), frame, CanvasPainter.measure());
     } else if (codeSnippet != null) {
       return CodeDrawing.render(codeSnippet, frame, CanvasPainter.measure());
     }
@@ -273,7 +273,7 @@ public final class LanesView extends CanvasView {
 
   /** Returns the part of the run that is drawn. */
   public Content content() {
-    if (content.equals(Content.Run.OVERVIEW) || content.equals(Content.Run.CHAPTER)) {
+    if (content.equals(Content.Run.OVERVIEW) || content.isRing()) {
       return zoom == 1 ? content : Content.Run.WHOLE;
     }
     // The excerpt that a step shows has a fixed layout, so zooming switches to the whole run.
@@ -307,7 +307,7 @@ public final class LanesView extends CanvasView {
     currentIndex = step::shown;
     codeSnippet = step.code();
 
-    if ((step.isOverview() || step.isChapter()) && !content.equals(step.diagram())) {
+    if ((step.isOverview() || step.diagram().isRing()) && !content.equals(step.diagram())) {
       setTooltipText(null);
       zoomTo(1);
     }

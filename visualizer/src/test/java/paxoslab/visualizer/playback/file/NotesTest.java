@@ -213,7 +213,7 @@ class NotesTest {
           [3]        | [3, "x"]       | 4:70: marks is "x"; use the number of an event
           {"event"   | 7, {"event"    | 2:3: a note is not an object
           "notes"    | "note"         | 2:3: the file has no field note; did you mean notes?
-          "notes"    | "version":2,"notes" | 2:3: version is 2, and this version of Paxos Lab reads 1; update
+          "notes"    | "version":3,"notes" | 2:3: version is 3, and this version of Paxos Lab reads 2; update
           "notes"    | "format":"x","notes" | 2:3: format is "x"; write paxoslab-notes
           """)
   void anInvalidFileIsReportedWithPositionAndRemedyAndNotOverwritten(
