@@ -15,6 +15,9 @@ import javax.imageio.ImageIO;
 import javax.imageio.ImageReader;
 import javax.imageio.metadata.IIOMetadataNode;
 import javax.imageio.stream.ImageInputStream;
+import org.apache.pdfbox.Loader;
+import org.apache.pdfbox.pdmodel.PDDocument;
+import org.apache.pdfbox.text.PDFTextStripper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +32,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.image.EventRange.Excerpt;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.file.Note;
 import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.source.RunSources;
@@ -62,9 +66,45 @@ class RunExporterTest {
     assertThat(pixels(image, Theme.DARK.violation())).isGreaterThan(1000);
   }
 
+  /** A copy of a lecture whose slides draw the lanes instead of the ring. */
+  private Path inLanes(String lecture) throws IOException {
+    Path original = ProjectRoot.ofProcess().resolve(lecture);
+    String notes = Files.readString(Path.of(original + ".notes.json"));
+    Files.writeString(
+        directory.resolve("lecture.jsonl.notes.json"), notes.replace("\"cluster\"", "\"diagram\""));
+    return Files.copy(original, directory.resolve("lecture.jsonl"));
+  }
+
+  @Test
+  void aLecturesPdfHasAPageForEachQuestionAndOneForItsAnswer() throws IOException {
+    Path run = ProjectRoot.ofProcess().resolve("docs/gallery/03-why-promises.jsonl");
+    Path file = directory.resolve("talk.pdf");
+    Note question = Notes.of(run).all().get(41);
+
+    new RunExporter(
+            new Timeline(TraceFile.open(run).trace(), Notes.of(run)), SnapshotOptions.DEFAULT)
+        .write(RunSources.NONE, ExportKind.PDF, file, _ -> {});
+
+    try (PDDocument document = Loader.loadPDF(file.toFile())) {
+      assertThat(document.getNumberOfPages()).isEqualTo(Notes.of(run).all().size() + 1);
+      assertThat(pageText(document, 3))
+          .contains(question.ask())
+          .contains(question.choices())
+          .doesNotContain(question.answer());
+      assertThat(pageText(document, 4)).contains(question.answer(), question.why().getFirst());
+    }
+  }
+
+  private static String pageText(PDDocument document, int page) throws IOException {
+    PDFTextStripper stripper = new PDFTextStripper();
+    stripper.setStartPage(page);
+    stripper.setEndPage(page);
+    return stripper.getText(document).replaceAll("\\s+", " ");
+  }
+
   @Test
   void aRunWithALectureIsShownAtItsLastStop() throws IOException {
-    Path run = ProjectRoot.ofProcess().resolve("docs/gallery/06-lost-reply.jsonl");
+    Path run = inLanes("docs/gallery/06-lost-reply.jsonl");
     SnapshotOptions end = new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT);
 
     String picture =
@@ -86,11 +126,10 @@ class RunExporterTest {
 
     assertThat(picture)
         .contains(
-            "event 41",
             Notes.of(run).all().get(41).ask().substring(0, 15),
-            ">1.<",
+            ">1<",
             "Accept: p0 proposed it itself")
-        .doesNotContain("accepts 3", "at 3<");
+        .doesNotContain("✓", "A promise holds", "to itself: accepted");
   }
 
   @Test
@@ -161,7 +200,7 @@ class RunExporterTest {
   @Test
   void manyLanesOfALectureHaveRoomForTheirWords() throws IOException {
     Labs.tryLoad("raft", ProjectRoot.ofProcess());
-    Path run = ProjectRoot.ofProcess().resolve("labs/raft/gallery/figure-8b-early-commit.jsonl");
+    Path run = inLanes("labs/raft/gallery/figure-8b-early-commit.jsonl");
     SnapshotOptions options = new SnapshotOptions(TraceEvent.NONE, 1280, 720, Theme.LIGHT);
     Path file = directory.resolve("run.svg");
     Trace trace = TraceFile.open(run).trace();

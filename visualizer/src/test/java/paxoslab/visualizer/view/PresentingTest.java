@@ -3,7 +3,12 @@ package paxoslab.visualizer.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import javafx.scene.Node;
 import javafx.scene.control.Label;
@@ -222,6 +227,29 @@ class PresentingTest {
               .hasSizeGreaterThan(1)
               .allMatch(point -> point.getInsets().getLeft() == 0);
           assertThat(points).map(point -> point.localToScene(0, 0).getY()).doesNotHaveDuplicates();
+        });
+  }
+
+  @Test
+  void aSlideWithoutChoicesKeepsNoRoomForThem(@TempDir Path settings) throws Exception {
+    Toolkit.inWindow(
+        settings,
+        pane -> {
+          pane.open(Toolkit.GALLERY.resolve("02-adoption.jsonl"));
+          Map<Slide.Kind, Set<Double>> heights = new EnumMap<>(Slide.Kind.class);
+          for (int slide = 0; slide < 4; slide++) {
+            pane.player.goToStep(slide);
+            Toolkit.layout(pane);
+            heights
+                .computeIfAbsent(pane.player.cursor().current().text().kind(), _ -> new HashSet<>())
+                .add(pane.screens.slide.lookup(".picture").getLayoutBounds().getHeight());
+          }
+          assertThat(heights.get(Slide.Kind.QUESTION)).isEqualTo(heights.get(Slide.Kind.ANSWER));
+          assertThat(heights.get(Slide.Kind.STATEMENT))
+              .singleElement()
+              .satisfies(height ->
+                  assertThat(height)
+                      .isGreaterThan(Collections.max(heights.get(Slide.Kind.QUESTION))));
         });
   }
 }
