@@ -53,11 +53,18 @@ final class NoteHeading {
     this.width = frame.width() - 2 * left;
   }
 
-  /** The heading, which is as high as it needs to be. */
-  static Drawing draw(String title, Slide slide, DrawingOptions frame, TextMeasure measure) {
+  /** The heading, which is as high as the highest one among it and {@code others}. */
+  static Drawing draw(
+      String title, Slide slide, List<Slide> others, DrawingOptions frame, TextMeasure measure) {
     NoteHeading heading = new NoteHeading(slide, frame, measure);
     heading.drawTexts(title);
-    return new Drawing(frame.width(), heading.y, frame.theme().ground(), heading.sketch.marks());
+    double height = heading.y;
+    for (Slide other : others) {
+      NoteHeading measured = new NoteHeading(other, frame, measure);
+      measured.drawTexts(title);
+      height = Math.max(height, measured.y);
+    }
+    return new Drawing(frame.width(), height, frame.theme().ground(), heading.sketch.marks());
   }
 
   private void drawTexts(String title) {
@@ -137,7 +144,10 @@ final class NoteHeading {
           isRight ? "✓" : "" + choice.number(),
           sketch.font(26, /* bold= */ true),
           ink);
-      double bottom = write(choice.caption(), font, ink, x + indent, y + padding, room);
+      double ownHeight =
+          height(choice.caption(), font, room) + height(slide.whyWrong(choice), small, room);
+      double bottom =
+          write(choice.caption(), font, ink, x + indent, box.centre().y() - ownHeight / 2, room);
       write(slide.whyWrong(choice), small, theme.text(), x + indent, bottom, room);
       x += boxWidth + padding;
     }

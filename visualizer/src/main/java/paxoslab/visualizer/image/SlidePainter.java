@@ -80,7 +80,11 @@ final class SlidePainter {
   private Drawing noteHeading(Step step) {
     String title =
         run.trace().header().title() + run.scenarioAt(step.index()).map(" › "::concat).orElse("");
-    return NoteHeading.draw(title, step.text(), frame, measure);
+    List<Slide> alike =
+        tallestTexts.stream()
+            .filter(text -> text.note() != null && text.sharesRoomWith(step.text()))
+            .toList();
+    return NoteHeading.draw(title, step.text(), alike, frame, measure);
   }
 
   private Drawing chapterHeader(Chapter chapter, Slide text) {

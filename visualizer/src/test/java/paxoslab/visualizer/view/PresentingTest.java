@@ -236,6 +236,7 @@ class PresentingTest {
         settings,
         pane -> {
           pane.open(Toolkit.GALLERY.resolve("02-adoption.jsonl"));
+          Toolkit.layout(pane);
           Map<Slide.Kind, Set<Double>> heights = new EnumMap<>(Slide.Kind.class);
           for (int slide = 0; slide < 4; slide++) {
             pane.player.goToStep(slide);

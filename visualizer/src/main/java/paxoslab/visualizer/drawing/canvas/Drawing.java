@@ -19,8 +19,10 @@ public record Drawing(double width, double height, int ground, List<Mark> marks)
 
   /** One drawing with this one at the top, and another of the same width below it. */
   public Drawing above(Drawing lower) {
-    List<Mark> all = new ArrayList<>(marks);
+    List<Mark> all = new ArrayList<>();
     lower.marks.forEach(mark -> all.add(lowered(mark)));
+    // The lanes erase what lies beside them, even above their frame, so these marks come last.
+    all.addAll(marks);
     return new Drawing(width, height + lower.height, ground, all);
   }
 
