@@ -29,7 +29,8 @@ class InstanceNavigationTest {
         folder,
         pane -> {
           Toolkit.show(pane, RUN);
-          pane.player.goToStep(pane.player.cursor().steps().instances().higherKey(1) + 2);
+          pane.player.openInstance(1);
+          pane.player.goToStep(pane.player.cursor().number() + 2);
           assertThat(instance(pane)).isEqualTo(1);
           test.with(pane);
         });

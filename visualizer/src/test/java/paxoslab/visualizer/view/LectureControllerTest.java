@@ -429,13 +429,14 @@ class LectureControllerTest {
   }
 
   @Test
-  void slidesOfALongRunWithoutNotesCoverItsFirstAndLastOperations() throws Exception {
+  void stepsOfALongRunWithoutNotesCoverItsFirstAndLastOperations() throws Exception {
     Path trace = directory.resolve("mine.jsonl");
     Files.copy(Toolkit.GALLERY.resolve("15-minority.jsonl"), trace);
     inWindow(
         trace,
         pane -> {
           press(pane, KeyCode.F5, "");
+          press(pane, KeyCode.E, "");
           List<String> seen = new ArrayList<>();
           while (pane.player.step(FORWARDS)) {
             seen.addAll(words(pane).keySet());

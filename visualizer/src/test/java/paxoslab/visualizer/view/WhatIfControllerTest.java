@@ -121,6 +121,7 @@ class WhatIfControllerTest {
             .filter(arrow -> arrow.isLost() && run.isClient(arrow.to()))
             .findFirst()
             .orElseThrow();
+    press(pane, KeyCode.E);
     Toolkit.onScreen(
         () -> pane.player.goToStep(pane.player.cursor().steps().firstStepFrom(reply.end())));
     press(pane, KeyCode.W);
