@@ -54,6 +54,10 @@ class OverviewNavigationTest {
             pane.controls.present();
           }
           Toolkit.show(pane, trace.build());
+          // The headline reserves its height at the first move after a layout.
+          Toolkit.layout(pane);
+          Toolkit.press(canvas(pane), KeyCode.HOME);
+          Toolkit.layout(pane);
           Toolkit.scroll(canvas(pane), 100, 100, -600, false);
           int scrolled = pane.screens.overview().layout().firstRow();
           Toolkit.press(canvas(pane), KeyCode.DOWN);
