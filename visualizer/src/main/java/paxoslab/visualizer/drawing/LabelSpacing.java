@@ -14,7 +14,6 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.state.FindingText;
-import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.ObjectHistory.Version;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ShardHistory;
@@ -39,8 +38,9 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
    * A copy of the view with wider steps where labels need them.
    *
    * @param shown the indexes of the events that are drawn
+   * @param values the values that are drawn below the lanes
    */
-  Viewport widen(Viewport view, BitSet shown) {
+  Viewport widen(Viewport view, BitSet shown, List<Version> values) {
     List<TimelineOperation> operations =
         Operations.of(timeline).all().stream()
             .filter(operation -> !operation.isPending() && shown.get(operation.call()))
@@ -55,7 +55,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
     for (int round = 0; round < ROUNDS; round++) {
       // Operation labels take precedence over pause labels.
       Viewport next =
-          widenOnce(round == 0 ? withRoomForPauses(widened) : widened, operations, shown);
+          widenOnce(round == 0 ? withRoomForPauses(widened) : widened, operations, shown, values);
       next = view.isWhole() ? next.whole() : next;
       if (next.dense()) {
         return widened; // Legible steps matter more than labels.
@@ -74,7 +74,8 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
     return widened;
   }
 
-  private Viewport widenOnce(Viewport view, List<TimelineOperation> operations, BitSet shown) {
+  private Viewport widenOnce(
+      Viewport view, List<TimelineOperation> operations, BitSet shown, List<Version> values) {
     Viewport widened = view;
     for (TimelineOperation operation : operations) {
       double needed = OperationMarks.neededWidth(operation, timeline, measure, view.scale());
@@ -86,7 +87,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
     ShardHistory shards = ShardHistory.of(timeline).orElse(null);
     return shards != null
         ? withRoomForMoves(withRoomForProof(widened, shards), shards)
-        : withRoomForStarts(withRoomForObject(withRoomForCuts(widened, shown)), shown);
+        : withRoomForStarts(withRoomForObject(withRoomForCuts(widened, shown), values), shown);
   }
 
   /** Makes room for the evidence labels, which sit side by side below their object. */
@@ -126,8 +127,7 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   /**
    * Makes room for the last box in the row of values below the lanes, which ends with the diagram.
    */
-  private Viewport withRoomForObject(Viewport view) {
-    List<Version> values = ObjectHistory.of(timeline).values();
+  private Viewport withRoomForObject(Viewport view, List<Version> values) {
     if (values.size() < 2) {
       return view;
     }

@@ -29,6 +29,7 @@ final class PauseMarks extends DiagramPainter {
 
   private static final double GAP_WIDTH = 16;
   private static final double GAP_SHADE = 0.13;
+  private static final int MAX_LABELLED_GAPS = 2;
 
   /** The label's priority, which is low because the labels of events matter more. */
   private static final double LABEL_RANK = 39;
@@ -65,13 +66,30 @@ final class PauseMarks extends DiagramPainter {
   /** Comes before the shading of cuts, which would otherwise hide parts of the bands. */
   void drawGaps() {
     if (content instanceof Content.Replay page) {
-      page.gaps().forEach(gap -> drawGap(gap, Labels.CURRENT));
-    } else if (plan.reveal() != null) {
-      plan.reveal().gaps().forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
-    } else if (content instanceof Content.Excerpt proof
+      page.gaps().forEach(gap -> drawLabelledGap(gap, Labels.CURRENT));
+    } else if (content instanceof Content.Excerpt excerpt
         && shownViolation().isPresent()
         && !plan.isOfResults()) {
-      Gap.inProof(proof.events(), timeline).forEach(gap -> drawGap(gap, Double.NEGATIVE_INFINITY));
+      List<Gap> all = Gap.inProof(excerpt.events(), timeline);
+      List<Gap> gaps = plan.reveal() == null ? all : plan.reveal().gaps();
+      if (all.size() <= MAX_LABELLED_GAPS) {
+        gaps.forEach(gap -> drawLabelledGap(gap, Double.NEGATIVE_INFINITY));
+      } else if (!gaps.isEmpty()) {
+        summarizeGaps(gaps);
+      }
+    }
+  }
+
+  /** The labels of many gaps would cover the diagram, so it has only their sum. */
+  private void summarizeGaps(List<Gap> gaps) {
+    String text = describe(Gap.sum(gaps));
+    if (plan.isVerdict() || sketch.isDown() || LaneHeaders.isNarrow(sketch)) {
+      noteOmission(text);
+    } else {
+      legend.shade(text, theme.faint(theme.text(), GAP_SHADE));
+    }
+    if (!plan.isVerdict()) {
+      gaps.forEach(this::drawGap);
     }
   }
 
@@ -166,13 +184,17 @@ final class PauseMarks extends DiagramPainter {
     return gap.before() < 0 ? view.area().x() : view.clamp(view.x(gap.before()));
   }
 
-  /** Draws a band across all lanes, with the count of what it stands for. */
-  private void drawGap(Gap gap, double rank) {
+  private double middle(Gap gap) {
+    return view.breakBetween(leftEdge(gap), gap.after());
+  }
+
+  /** Draws a band across all lanes. */
+  private void drawGap(Gap gap) {
     if (!view.shows(gap.after())) {
       return;
     }
     Box area = view.area();
-    double middle = view.breakBetween(leftEdge(gap), gap.after());
+    double middle = middle(gap);
     // The band covers any drawn events among the omitted ones.
     double spread = Math.max(0, middle - view.clamp(view.x(plan.nextKept(gap.before() + 1))));
     double half = spread + sketch.px(GAP_WIDTH / 2);
@@ -184,7 +206,15 @@ final class PauseMarks extends DiagramPainter {
       sketch.behind(band, theme.faint(theme.text(), GAP_SHADE));
     }
     labels.band(band);
+  }
 
+  /** The same with the count of what the band stands for. */
+  private void drawLabelledGap(Gap gap, double rank) {
+    if (!view.shows(gap.after())) {
+      return;
+    }
+    drawGap(gap);
+    double middle = middle(gap);
     String text = describe(gap);
     // The counts stay on their band, even if each of them gets a row.
     double shift =

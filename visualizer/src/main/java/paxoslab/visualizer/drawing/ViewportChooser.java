@@ -31,6 +31,7 @@ import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.selection.EventSelection;
 import paxoslab.visualizer.playback.selection.VerdictEvents;
+import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
@@ -157,7 +158,9 @@ final class ViewportChooser {
     BitSet events = lecture.events();
     return lectureViews.get(
         List.of(whole, events),
-        () -> withoutIdleClients(labelSpacing.widen(whole, events), events));
+        () ->
+            withoutIdleClients(
+                labelSpacing.widen(whole, events, ObjectHistory.of(timeline).values()), events));
   }
 
   /**
@@ -191,7 +194,7 @@ final class ViewportChooser {
         excerpt == null ? withCurrent(EventSelection.of(timeline).forWholeRun(), present) : excerpt;
     boolean isProof = !content.equals(Content.Run.WHOLE) && !timeline.trace().findings().isEmpty();
     double minZoom = isProof ? MIN_ZOOM_TO_FIT_PROOF : MIN_ZOOM_TO_FIT_RUN;
-    Viewport view = widenForLabels(zoomOutIfLegible(initial, options, minZoom), drawn);
+    Viewport view = widenForLabels(zoomOutIfLegible(initial, options, minZoom), drawn, content);
 
     boolean isLongExcerpt = excerpt != null && view.leastZoom() < 1;
     if (timeline.size() > 0 && (isLongExcerpt || !view.shows(present))) {
@@ -276,8 +279,15 @@ final class ViewportChooser {
     return view.without(lanesWhere(lane -> timeline.isClient(lane) && !activeLanes.get(lane)));
   }
 
-  private Viewport widenForLabels(Viewport view, BitSet shown) {
-    return widenedViews.get(List.of(view, shown), () -> labelSpacing.widen(view, shown));
+  private Viewport widenForLabels(Viewport view, BitSet shown, Content content) {
+    List<ObjectHistory.Version> values =
+        ObjectHistory.of(timeline).values().stream()
+            .filter(value ->
+                !(content instanceof Content.Excerpt)
+                    || (content.isOfResults() && value.from() < shown.length()))
+            .toList();
+    return widenedViews.get(
+        List.of(view, shown, values.size()), () -> labelSpacing.widen(view, shown, values));
   }
 
   private Axis newAxis(Content content, BitSet kept, Set<Integer> marked) {

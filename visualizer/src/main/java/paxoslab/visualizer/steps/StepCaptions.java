@@ -230,7 +230,9 @@ record StepCaptions(Timeline run) {
               describeArrival(action.firstArrow()));
 
       case CHANGE, FAULT -> new ChangeCaptions(run).clause(action);
-      case EVENT -> Clause.whole(describeEvent(action.index()));
+      case EVENT ->
+          Clause.whole(
+              provedAtTimer(action.index(), step).orElseGet(() -> describeEvent(action.index())));
     };
   }
 
@@ -266,6 +268,14 @@ record StepCaptions(Timeline run) {
         + (request.copy() ? "a duplicate of " : "")
         + message
         + replies.delaySuffix(request);
+  }
+
+  /** A timer says nothing by itself, but a proof says what its node did when it fired. */
+  private Optional<String> provedAtTimer(int index, ActionGroup step) {
+    return step.evidence().stream()
+        .filter(point -> point.index() == index && run.event(index) instanceof TraceEvent.Timer)
+        .map(ProofPoint::caption)
+        .findFirst();
   }
 
   /** Describes a single event. An event of a message is worded like the steps about messages. */

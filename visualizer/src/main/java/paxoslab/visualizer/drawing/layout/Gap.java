@@ -109,6 +109,14 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
     return List.copyOf(gaps.values());
   }
 
+  /** One gap that stands for several, which are in order. */
+  public static Gap sum(List<Gap> gaps) {
+    Map<Unit, Integer> counts = new EnumMap<>(Unit.class);
+    gaps.forEach(
+        gap -> gap.counts.forEach((unit, count) -> counts.merge(unit, count, Integer::sum)));
+    return new Gap(gaps.getFirst().before, gaps.getLast().after, counts);
+  }
+
   /** A text such as "resends omitted". */
   public String describeWithoutCounts() {
     return counts.keySet().stream()

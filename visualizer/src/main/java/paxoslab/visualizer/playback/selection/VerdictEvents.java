@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Set;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
@@ -15,6 +14,7 @@ import paxoslab.visualizer.playback.state.FindingText;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.ServerStores;
 import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
@@ -42,9 +42,9 @@ public record VerdictEvents(BitSet events, List<Integer> omittedServers, boolean
   }
 
   private static boolean isWrongResult(Finding violation, Timeline run) {
-    int index = run.eventOf(violation);
-    return run.event(index) instanceof TraceEvent.Return
-        && Findings.blamesResult(violation, index, run);
+    return run.event(run.eventOf(violation)) instanceof TraceEvent.Return
+        && (violation.kind() == Finding.Kind.WRONG_ANSWER
+            || violation.kind() == Finding.Kind.REPEATED);
   }
 
   /** The operations concerned, and what the proof says of the servers at fault. */
@@ -56,6 +56,11 @@ public record VerdictEvents(BitSet events, List<Integer> omittedServers, boolean
     Set<Integer> needed = lanesOf(events, run);
     if (run.peerLanes().contains(violation.peer())) {
       needed.add(violation.peer());
+    }
+    for (TimelineOperation operation : Operations.of(run).at(evidence.events())) {
+      ServerStores.of(run)
+          .repeatedDecisions(operation)
+          .forEach(index -> needed.add(run.lane(index)));
     }
     // The server that has sent the wrong result.
     int stimulus = Origins.stimulus(run, last);
@@ -75,7 +80,10 @@ public record VerdictEvents(BitSet events, List<Integer> omittedServers, boolean
         events.set(version.from());
       }
     }
-    return new VerdictEvents(events, serversExcept(needed, run), /* isOfResults= */ true);
+    return new VerdictEvents(
+        events.get(0, run.lastOfStep(last) + 1),
+        serversExcept(needed, run),
+        /* isOfResults= */ true);
   }
 
   /** True for an operation's call, its result, or the decision that puts it into a log. */
@@ -87,6 +95,7 @@ public record VerdictEvents(BitSet events, List<Integer> omittedServers, boolean
   private static VerdictEvents ofMessages(Finding violation, Timeline run) {
     EventSelection selection = EventSelection.of(run);
     BitSet events = selection.forProofOf(violation);
+    removeOtherOperations(events, violation, run);
     // A reader counts these proofs' servers, or looks for the one that holds the others up.
     if (violation.facts().countsVotes()
         || (Protocol.of(run).drawsVoteBoxes()
@@ -109,6 +118,41 @@ public record VerdictEvents(BitSet events, List<Integer> omittedServers, boolean
         .toList()
         .forEach(events::clear);
     return new VerdictEvents(events, omitted, /* isOfResults= */ false);
+  }
+
+  /** If the violation is about some operations, removes the others with their messages. */
+  private static void removeOtherOperations(BitSet events, Finding violation, Timeline run) {
+    Evidence evidence = Evidence.of(violation, run);
+    Operations operations = Operations.of(run);
+    Set<TimelineOperation> concerned = new HashSet<>(operations.at(evidence.events()));
+    if (violation.kind() == Finding.Kind.PROGRESS
+        && concerned.stream().anyMatch(TimelineOperation::isPending)) {
+      concerned.removeIf(operation -> !operation.isPending());
+    }
+    // A numbered event keeps its whole operation, unless it only proposes that: then the bar is
+    // enough.
+    for (int numbered : evidence.numbers().keySet()) {
+      if (run.isClient(run.lane(numbered)) || run.matter().requestIndex(numbered) >= 0) {
+        operations.at(numbered).ifPresent(concerned::add);
+      }
+    }
+    if (concerned.isEmpty()) {
+      return;
+    }
+    List<TimelineOperation> named = operations.at(evidence.numbers().keySet());
+    BitSet others = new BitSet();
+    for (int index : events.stream().toArray()) {
+      int request = run.matter().requestIndex(index);
+      boolean isBar = Operations.isCallOrResult(run.event(index));
+      boolean isOther =
+          operations
+              .at(request < 0 ? index : request)
+              .filter(operation ->
+                  !concerned.contains(operation) && !(isBar && named.contains(operation)))
+              .isPresent();
+      others.set(index, isOther && !evidence.numbers().containsKey(index));
+    }
+    events.andNot(others);
   }
 
   private static Set<Integer> lanesOf(BitSet events, Timeline run) {

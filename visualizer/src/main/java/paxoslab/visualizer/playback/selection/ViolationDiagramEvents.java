@@ -91,9 +91,15 @@ final class ViolationDiagramEvents {
     if (violation.kind() == Finding.Kind.PROGRESS) {
       return select(candidates);
     }
-    BitSet events = essentials(candidates.getLast());
-    addReasonsOfRejections(events);
-    finish(events, candidates.getLast());
+    BitSet events;
+    if (Protocol.of(run).drawsVoteBoxes() && Evidence.of(violation, run).steps().size() < 2) {
+      // One event contradicts no other, so only the votes around it show what is wrong.
+      events = select(candidates);
+    } else {
+      events = essentials(candidates.getLast());
+      addReasonsOfRejections(events);
+      finish(events, candidates.getLast());
+    }
     events.andNot(
         run.where(event -> ActiveFaults.isNetworkEvent(event) && !evidence.contains(event.id())));
     return events;
