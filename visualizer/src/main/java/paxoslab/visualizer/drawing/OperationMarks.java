@@ -245,7 +245,34 @@ final class OperationMarks extends DiagramPainter {
     } else if (hasDiscAtResult) {
       right -= disc;
     }
+    if (plan.isOfResults() && !hasDiscAtCall) {
+      // No arrow needs the room beside the bar, so the label needn't be cut short.
+      String result = ObjectHistory.resultText(timeline, operation);
+      double needed = sketch.width(label, font) + 1;
+      if (result.equals(StateTable.NOTHING) && !hasDiscAtResult) {
+        right = Math.clamp(left + needed, right, Math.max(right, freeUntil(operation)));
+      } else if (!result.equals(StateTable.NOTHING)) {
+        needed = 2 * needed + sketch.px(PADDING); // A label gets half of the room beside a result.
+      }
+      left = Math.clamp(right - needed, Math.min(left, freeFrom(operation)), left);
+    }
     drawTexts(operation, label, font, left, right);
+  }
+
+  /** Where the room before the client's next operation ends. */
+  private double freeUntil(TimelineOperation operation) {
+    return drawn.stream()
+        .filter(later -> later.client() == operation.client() && precedes(operation, later))
+        .mapToDouble(later -> leftEdge(later) - sketch.px(PADDING))
+        .reduce(view.area().right(), Math::min);
+  }
+
+  /** Where the room after the client's previous operation begins. */
+  private double freeFrom(TimelineOperation operation) {
+    return drawn.stream()
+        .filter(earlier -> earlier.client() == operation.client() && precedes(earlier, operation))
+        .mapToDouble(earlier -> rightEdge(earlier) + sketch.px(PADDING))
+        .reduce(view.area().x(), Math::max);
   }
 
   private void drawOutline(Box box, TimelineOperation operation) {

@@ -36,7 +36,14 @@ public final class PageAxis {
 
   private PageAxis() {}
 
-  public static Axis layOut(BitSet events, Set<Integer> numbered, List<Gap> gaps, Timeline run) {
+  /**
+   * Places a page's events.
+   *
+   * @param last the event of the page's last step. Later ones are only the ends of messages that
+   *     stay in flight, which need little room
+   */
+  public static Axis layOut(
+      BitSet events, int last, Set<Integer> numbered, List<Gap> gaps, Timeline run) {
     double[] positions = new double[run.columnCount()];
     Map<Integer, Double> nextFreeByLane = new HashMap<>();
     Map<Integer, Double> callPositionByLane = new HashMap<>();
@@ -55,11 +62,14 @@ public final class PageAxis {
         Arrays.fill(positions, 0, column, -MARGIN);
       } else if (column > run.column(previous)) {
         Arrays.fill(positions, run.column(previous), column, position);
+        boolean isLater = column > run.column(last);
         long elapsed = run.time(index) - run.time(previous);
         if (elapsed >= minPauseMicros) {
           pauses.add(new Pause(previous, index));
         }
-        if (followsGap) {
+        if (isLater && run.column(previous) > run.column(last)) {
+          position += STEP_GAP;
+        } else if (followsGap) {
           position += OMISSION_WIDTH;
         } else if (elapsed >= minPauseMicros
             || run.lane(previous) < 0

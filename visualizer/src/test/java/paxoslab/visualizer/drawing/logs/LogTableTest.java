@@ -99,7 +99,7 @@ class LogTableTest {
     assertThat(texts(verdict))
         .filteredOn("…"::equals)
         .as("two gaps in each row")
-        .hasSize(view == View.LANES ? 2 : 6);
+        .hasSize(view == View.LANES ? 4 : 6);
   }
 
   @ParameterizedTest
