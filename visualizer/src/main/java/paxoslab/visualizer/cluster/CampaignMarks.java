@@ -1,6 +1,7 @@
 package paxoslab.visualizer.cluster;
 
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -13,6 +14,8 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Tally;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.narration.VoteTally;
+import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Roles;
 
 /**
  * Shows the Paxos proposers of one frame of the cluster view. Each has a tally, on its rim and in a
@@ -21,10 +24,16 @@ import paxoslab.visualizer.playback.narration.VoteTally;
  *
  * @param index the last event that is shown
  * @param instance the instance whose promises are shown
+ * @param leaders the {@link RivalLeaders} by their ballots, which get colours in the same way
  */
-record CampaignMarks(Timeline run, int index, int instance, Pen pen) {
+record CampaignMarks(
+    Timeline run, int index, int instance, Pen pen, NavigableMap<Integer, Integer> leaders) {
   private static final double ROW_HEIGHT = 25;
   private static final double SWATCH_RADIUS = 8;
+
+  CampaignMarks(Timeline run, int index, int instance, Pen pen) {
+    this(run, index, instance, pen, new RivalLeaders(run).byBallot(index));
+  }
 
   /** Shows no proposers. */
   static CampaignMarks none(Timeline run, Pen pen) {
@@ -40,6 +49,9 @@ record CampaignMarks(Timeline run, int index, int instance, Pen pen) {
 
   /** The colour of a request or a vote of a rival. */
   OptionalInt arrowInk(Arrow arrow) {
+    if (!leaders.isEmpty() && !arrow.rejected() && Protocol.of(run).phase(arrow).isVoting()) {
+      return leaderInk(Roles.of(run).epochOfMessage(arrow.start(), run));
+    }
     if (!arrow.phase().isVoting()
         || arrow.rejected()
         || run.matter().instance(arrow.start()) != instance) {
@@ -51,6 +63,9 @@ record CampaignMarks(Timeline run, int index, int instance, Pen pen) {
 
   /** The colour of a server: its own while it proposes, or that of the rival it has voted for. */
   OptionalInt serverInk(int lane) {
+    if (!leaders.isEmpty()) {
+      return leaderInk(Roles.of(run).at(index, lane).epoch());
+    }
     Optional<Campaign> own = Campaigns.of(run).running(instance, lane, index);
     if (own.isPresent()) {
       return OptionalInt.of(rivalInk(lane).orElse(pen.theme.phase(own.get().phase(index, run))));
@@ -66,13 +81,23 @@ record CampaignMarks(Timeline run, int index, int instance, Pen pen) {
     if (Campaigns.of(run).inGroup(instance, proposer, index).findAny().isEmpty()) {
       return OptionalInt.empty();
     }
+    return Campaigns.of(run).rivalNumber(instance, proposer, index).stream()
+        .map(this::ink)
+        .findFirst();
+  }
+
+  private OptionalInt leaderInk(int ballot) {
+    return leaders.containsKey(ballot)
+        ? OptionalInt.of(ink(leaders.headMap(ballot).size()))
+        : OptionalInt.empty();
+  }
+
+  private int ink(int rivalNumber) {
     Theme theme = pen.theme;
     // The colours that mean no phase come first.
     List<Integer> inks =
         List.of(theme.fourth(), theme.fifth(), theme.text(), theme.prepare(), theme.accept());
-    return Campaigns.of(run).rivalNumber(instance, proposer, index).stream()
-        .map(number -> inks.get(number % inks.size()))
-        .findFirst();
+    return inks.get(rivalNumber % inks.size());
   }
 
   /** Lists the proposers at the top of an area, and returns the y coordinate below them. */

@@ -54,6 +54,7 @@ public final class ClusterHeadlines {
       Majority.findAll(run).stream().filter(Majority::choosesValue).forEach(this::addChosen);
     }
     Campaigns.of(run).preemptions().forEach(this::addPreemption);
+    new RivalLeaders(run).findPreemptions().forEach(this::addProgress);
     RetryHeadlines retries = new RetryHeadlines(run);
     Map<Integer, String> splitVotes = SplitVotes.findHeadlines(run);
     for (int i = 0; i < run.size(); i++) {

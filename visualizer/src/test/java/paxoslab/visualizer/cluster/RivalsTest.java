@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import paxoslab.config.ProjectRoot;
+import paxoslab.lab.Labs;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
@@ -113,6 +114,30 @@ class RivalsTest {
           }
           assertThat(acceptors).hasSizeLessThan(Votes.of(run).quorum());
           assertThat(preemption.rival()).isNotEqualTo(loser.proposer());
+        });
+  }
+
+  @Test
+  void aMultiPaxosLeaderAndItsRivalDifferInColourUntilOneIsPreempted() throws IOException {
+    Labs.tryLoad("multipaxos", ProjectRoot.ofProcess());
+    Path lecture =
+        ProjectRoot.ofProcess().resolve("labs/multipaxos/gallery/03-deposed-leader.jsonl");
+    Timeline run = new Timeline(TraceFile.open(lecture).trace());
+    RivalLeaders leaders = new RivalLeaders(run);
+
+    assertThat(leaders.findPreemptions())
+        .isNotEmpty()
+        .allSatisfy((index, headline) -> {
+          Pen pen = new Pen(Theme.DARK, SvgPainter.measure(), 1);
+          CampaignMarks marks = new CampaignMarks(run, index - 1, 0, pen);
+          assertThat(leaders.byBallot(index - 1).values())
+              .contains(run.lane(index))
+              .map(marks::serverInk)
+              .doesNotHaveDuplicates();
+          assertThat(leaders.byBallot(index).values()).doesNotContain(run.lane(index));
+          assertThat(ClusterHeadlines.findAll(run))
+              .map(ClusterHeadlines.Item::text)
+              .contains(headline);
         });
   }
 }
