@@ -30,6 +30,12 @@ public final class ExplanationBudget {
     }
   }
 
+  /** Charges for replaying a run, and then some of its nodes with traced classes. */
+  void chargeRecording(LessonMethod test, int events) {
+    // One long run must not take the budget of all later problems.
+    charge(Math.min(TOTAL / 20, 2 * Effort.runCost(test, events)));
+  }
+
   /** False if repeating the test's failing run would by itself cost more than the whole budget. */
   public static boolean allowsRepeating(LessonResult result) {
     return result.firstFailure().stream()

@@ -27,9 +27,6 @@ import paxoslab.trace.Trace;
  * recording. {@code ./lab why} records any other failure on demand.
  */
 final class FailureRecorder {
-  /** A recording replays the whole run, and then one or two nodes with traced classes. */
-  private static final int COST_IN_RUNS = 3;
-
   private final LessonRunFactory runs;
   private final ExplanationBudget budget;
   private final Set<List<String>> recordedBugs = new HashSet<>();
@@ -57,7 +54,7 @@ final class FailureRecorder {
       return result;
     }
     recordedBugs.add(bug);
-    budget.charge(COST_IN_RUNS * Effort.runCost(result.lesson(), part.length()));
+    budget.chargeRecording(result.lesson(), part.length());
     return Placement.of(runs.factory())
         .flatMap(placement -> record(result.lesson(), part, placement))
         .map(values -> failure.with(failure.facts().withSeen(values)))
