@@ -107,7 +107,7 @@ public final class FailureInspector {
     Recording recording = debugger.record(at.node());
     ValueSelector selector = selector(at.node(), search);
     int event = recording.turn(at.event()).map(turn -> turn.event).orElse(at.event());
-    if (failure.isStall() && !failure.origin().proved()) {
+    if (failure.isStall() && !failure.origin().proved() && failure.causingRule().isEmpty()) {
       return selector.ofIdleStep(event, recording.linesOfStep(at.event()));
     }
     List<RecordedLine> lines = recording.linesUpTo(at);

@@ -19,6 +19,7 @@ import paxoslab.faults.FaultFile;
 import paxoslab.faults.FaultTrial;
 import paxoslab.history.ClientOperation;
 import paxoslab.rules.Cause;
+import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.StoreRules;
 import paxoslab.runner.LessonMethod;
@@ -57,6 +58,18 @@ class LeadingFactTest {
     assertThat(finding.facts().expected()).containsExactly("\"xy\"");
     assertThat(finding.text()).startsWith("c0's get(a) returned \"y\", expected \"xy\"");
     assertThat(code(finding)).isEqualTo(OVERWRITES);
+  }
+
+  @Test
+  void safetyViolationThatATestOnlyNotesLeadsTheStallThatFollowsIt() {
+    edit("Arrays.stream(dones).min()", "Arrays.stream(dones).max()");
+
+    Finding finding = problem("B", "N02").finding();
+
+    assertThat(finding.isStall()).isTrue();
+    assertThat(finding.causingRule()).map(RuleEntry::id).hasValue("min-bound");
+    assertThat(finding.text()).matches("s\\d returns min.*");
+    assertThat(code(finding)).contains("max()");
   }
 
   @Test

@@ -10,6 +10,7 @@ import paxoslab.history.OperationText;
 import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.RuleEntry;
+import paxoslab.rules.SafetyRules;
 import paxoslab.rules.StoreRules;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
@@ -37,7 +38,12 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
   public static Finding addTo(
       Finding finding, Header header, List<TraceEvent> events, int awaitedClient) {
     boolean isStall = violates(finding, StoreRules.KV_PROGRESS, HostRules.RUN_LIMITS);
+    // An earlier violation that explains a stall stays its first fact.
     if (!header.lab().isEmpty()
+        || finding
+            .causingRule()
+            .filter(rule -> SafetyRules.BUILT_IN.contains(rule.id()))
+            .isPresent()
         || !StoreChecks.hasClients(header)
         || !(isStall
             || violates(finding, HostRules.UNSENDABLE_VALUE, HostRules.EXCEPTION_ESCAPED))) {
