@@ -120,7 +120,7 @@ class StateMatchesFieldsTest {
   @ParameterizedTest
   @CsvSource({
     "A, tests/src/test/peers/learnearly, B09, 17548",
-    "D, tests/src/test/durable/direct, P03, 17178",
+    "D, tests/src/test/durable/direct, P08, 49241",
     "counter, reference, Z09, 11893",
     "kv, reference, J10, 88450"
   })

@@ -246,6 +246,9 @@ public final class Acceptors {
     if (vote.index() != index || vote.inferred() || vote.isPreemptedBy(state.np())) {
       return state;
     }
+    if (state.isPromiseUnknown() && timeline.time(vote.arrival()) < timeline.time(index)) {
+      return state; // The reply has waited, so it may be older than the unknown vote.
+    }
     // A rejection may name any higher ballot, so that counts only if no known promise explains it.
     if (timeline.carries(index) instanceof AcceptReply answer) {
       return state.names(answer.ok() ? vote.ballot() : answer.n());
