@@ -371,7 +371,7 @@ final class ClaimAudit {
   private boolean hasUndrawnOwnVote(int lane) {
     Votes votes = Votes.of(run);
     Stream<Vote> unsent =
-        IntStream.rangeClosed(0, now).mapToObj(votes::unsentAt).flatMap(List::stream);
+        IntStream.rangeClosed(0, now).mapToObj(votes::undrawnAt).flatMap(List::stream);
     return Stream.concat(votes.boxesInForce(instance, lane, now).stream(), unsent)
         .filter(vote -> vote.acceptor() == lane && vote.instance() == instance)
         .anyMatch(vote ->

@@ -204,7 +204,7 @@ final class PaxosFieldAudit extends FieldAudit {
   void compareVotes(Map<Integer, Recording> recordings) {
     Set<Grant> boxes = new HashSet<>();
     for (int index = 0; index < run.size(); index++) {
-      for (Vote vote : Votes.of(run).boxesOf(index)) {
+      for (Vote vote : Votes.of(run).allAt(index)) {
         Grant grant = new Grant(vote.acceptor(), vote.instance(), vote.ballot(), vote.phase());
         if (vote.granted() && boxes.add(grant) && !vote.isUnknown()) {
           boolean isStated = statements.confirms(grant.lane, grant.instance, grant.ballot);

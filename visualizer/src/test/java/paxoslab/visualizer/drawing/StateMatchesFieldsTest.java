@@ -140,6 +140,14 @@ class StateMatchesFieldsTest {
     Subject.buggy(bug("paxos/store-applies-over-holes")).check("N07", 1);
   }
 
+  /** In W17 a crash loses a promise, and in W06 only a message shows that a server learns. */
+  @Tag("nightly")
+  @ParameterizedTest
+  @CsvSource({"W17, 52474", "W06, 43762"})
+  void thePeersBelowAServiceShowTheirFields(String test, long seed) throws DebugException {
+    Subject.correct("shards", "reference").check(test, seed);
+  }
+
   private static SeededBug bug(String name) {
     return SeededBug.all().stream()
         .filter(bug -> bug.toString().equals(name))

@@ -156,6 +156,11 @@ final class AcceptorHistory {
     return null;
   }
 
+  /** True if the acceptor has granted the same request before this one arrives. */
+  boolean repeatsGrant(Vote vote) {
+    return grantBefore(vote.ballot(), vote.phase(), vote.place()) != null;
+  }
+
   private void inferPromise(Vote rejection) {
     Record reply = Objects.requireNonNull(run.carries(rejection.index()));
     int named = reply instanceof AcceptReply accept ? accept.n() : ((PrepareReply) reply).n();

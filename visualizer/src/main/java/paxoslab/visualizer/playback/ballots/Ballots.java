@@ -3,12 +3,14 @@ package paxoslab.visualizer.playback.ballots;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.api.AcceptArgs;
 import paxoslab.check.ballots.Handling;
 import paxoslab.check.ballots.MajorityTracker;
@@ -57,7 +59,7 @@ final class Ballots {
     majorities.sort(Comparator.comparingInt(MajorityTracker.Reached::event));
     unanswered.values().forEach(this::addUnanswered);
     rounds.values().forEach(this::addOwnVotes);
-    List<Vote> unsent = addSavedVotes();
+    List<Vote> undrawn = addSavedVotes();
     majorities.forEach(this::inferOwnVote);
     proposers.votesByAction().forEach(this::inferOwnAcceptance);
     List<Vote> all = new ArrayList<>();
@@ -78,7 +80,23 @@ final class Ballots {
                     ? methodCalls.contains(vote.phase()) || !proposers.askThemselves(vote.phase())
                     : endsInCrash(vote))
             .toList();
-    this.votes = new Votes(run, all, unknown, unsent, majorities);
+    Set<Integer> drawnArrivals = new HashSet<>();
+    Stream.concat(all.stream(), unknown.stream())
+        .forEach(vote -> drawnArrivals.add(vote.arrival()));
+    unanswered.values().stream()
+        .filter(handling -> !drawnArrivals.contains(handling.deliver) && writes(handling.deliver))
+        .map(handling -> vote(handling, handling.deliver, /* granted= */ true, Vote.Kind.UNKNOWN))
+        .filter(vote -> !history(vote.instance(), vote.acceptor()).repeatsGrant(vote))
+        .forEach(undrawn::add);
+    this.votes = new Votes(run, all, unknown, undrawn, majorities);
+  }
+
+  private boolean writes(int arrival) {
+    return IntStream.iterate(
+            arrival + 1, next -> next < run.size() && run.cause(next) == arrival, next -> next + 1)
+        .anyMatch(next ->
+            run.event(next) instanceof TraceEvent.Disk disk
+                && disk.op() == TraceEvent.DiskOp.WRITE);
   }
 
   /** Adds the own votes that the disks show, and returns those whose request never leaves. */

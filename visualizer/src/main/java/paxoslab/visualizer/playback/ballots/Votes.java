@@ -47,8 +47,8 @@ public final class Votes {
 
   private final Map<Integer, List<Vote>> unknownByInstance;
 
-  /** By their write, the own votes whose request never leaves. They have no box. */
-  private final Map<Integer, List<Vote>> unsentByEvent;
+  /** By their place, the unknown votes that have no box. */
+  private final Map<Integer, List<Vote>> undrawnByEvent;
 
   private record Poll(int instance, int ballot, Phase phase) {}
 
@@ -60,9 +60,9 @@ public final class Votes {
       Timeline run,
       List<Vote> all,
       List<Vote> unknown,
-      List<Vote> unsent,
+      List<Vote> undrawn,
       List<MajorityTracker.Reached> majorities) {
-    this.unsentByEvent = unsent.stream().collect(Collectors.groupingBy(Vote::place));
+    this.undrawnByEvent = undrawn.stream().collect(Collectors.groupingBy(Vote::place));
     this.run = run;
     this.majorities = majorities;
     this.byEvent = new ArrayList<>(Collections.nCopies(run.size() + 1, List.of()));
@@ -150,9 +150,19 @@ public final class Votes {
         : Stream.concat(touching(index).stream(), unknown.stream()).sorted(Vote.BY_PLACE).toList();
   }
 
-  /** The own votes that a write saves, if their proposer never asks anybody else for them. */
-  public List<Vote> unsentAt(int index) {
-    return unsentByEvent.getOrDefault(index, List.of());
+  /**
+   * The votes without a box that a write may save: an own one whose request never leaves, or one
+   * that is lost in a crash or still waits when the trace ends.
+   */
+  public List<Vote> undrawnAt(int index) {
+    return undrawnByEvent.getOrDefault(index, List.of());
+  }
+
+  /** The votes of {@link #boxesOf} and of {@link #undrawnAt}. */
+  public List<Vote> allAt(int index) {
+    return undrawnAt(index).isEmpty()
+        ? boxesOf(index)
+        : Stream.concat(boxesOf(index).stream(), undrawnAt(index).stream()).toList();
   }
 
   /** A proposer's vote by a method call for its request at an event. It may be unknown. */

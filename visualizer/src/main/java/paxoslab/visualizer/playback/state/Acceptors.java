@@ -47,8 +47,7 @@ public final class Acceptors {
 
   private Acceptors(Timeline timeline) {
     this.timeline = timeline;
-    this.messagesShowLearning =
-        timeline.isPaxos() && (timeline.hasClients() || timeline.trace().failure().isEmpty());
+    this.messagesShowLearning = timeline.hasClients() || timeline.trace().failure().isEmpty();
     ReconstructedDisks disks = ReconstructedDisks.of(timeline);
     Votes votes = Votes.of(timeline);
     for (int i = 0; i < timeline.size(); i++) {
@@ -56,7 +55,7 @@ public final class Acceptors {
       int instance = instance(i);
       ofInstances.set(i, instance >= 0);
       active.set(i, ofInstances.get(i) && !isPending(event));
-      for (Vote vote : votes.unsentAt(i).isEmpty() ? votes.boxesOf(i) : votes.unsentAt(i)) {
+      for (Vote vote : votes.allAt(i)) {
         Acceptor acceptor = new Acceptor(vote.instance(), vote.acceptor());
         set(i, acceptor, after(states.at(i, acceptor), vote, i));
       }
