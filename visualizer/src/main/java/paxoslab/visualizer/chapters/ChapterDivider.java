@@ -121,7 +121,7 @@ final class ChapterDivider {
       }
       if (previous == null) {
         drafts.add(draft);
-      } else if (changesIn(span).isEmpty() && !isFinalWait(span)) {
+      } else if ((changesIn(span).isEmpty() && !isFinalWait(span)) || continuesRecovery(span)) {
         previous.last = last;
         previous.cut = strength;
       } else {
@@ -131,6 +131,17 @@ final class ChapterDivider {
       }
     });
     return drafts;
+  }
+
+  /** Servers that recover one after the other, with no change between, make one chapter. */
+  private boolean continuesRecovery(EventSpan span) {
+    int first = changesBefore(span.first());
+    return first > 0
+        && !changesIn(span).isEmpty()
+        && changes.subList(first - 1, changesBefore(span.last() + 1)).stream()
+            .allMatch(change ->
+                change instanceof StateChange.CaughtUp
+                    || change instanceof StateChange.Overwritten);
   }
 
   private boolean isFinalWait(EventSpan span) {
@@ -143,7 +154,7 @@ final class ChapterDivider {
   private static double notableWeight(StateChange change) {
     return switch (change) {
       case StateChange.Elected _, StateChange.Moved _ -> 3;
-      case StateChange.CaughtUp _ -> 2;
+      case StateChange.CaughtUp _, StateChange.Overwritten _ -> 2;
       case StateChange.OfFault _ -> 1;
       case StateChange.Chosen _,
           StateChange.Preempted _,

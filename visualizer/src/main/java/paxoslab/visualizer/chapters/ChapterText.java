@@ -19,10 +19,14 @@ public record ChapterText(String sentence, List<String> remainder) {
 
   static ChapterText of(Chapter chapter, Timeline run, List<FaultPeriod> periods) {
     FaultClauses faults = new FaultClauses(run, chapter, periods);
+    ProgressClauses clauses = new ProgressClauses(run, chapter);
     WaitingClauses waiting = new WaitingClauses(run, chapter);
-    List<Clause> remainder = new ArrayList<>(new ProgressClauses(run, chapter).all());
+    List<Clause> remainder = new ArrayList<>(clauses.all());
     boolean advances = remainder.stream().anyMatch(clause -> !isIncidental(clause.change()));
-    Optional<String> progress = advances ? Optional.empty() : waiting.atEnd(remainder.isEmpty());
+    Optional<String> progress =
+        advances
+            ? Optional.empty()
+            : clauses.lateLearning().or(() -> waiting.atEnd(remainder.isEmpty()));
     if (progress.isEmpty() && !remainder.isEmpty()) {
       String wait =
           chapter.changes(StateChange.OfFault.class).isEmpty()
@@ -32,9 +36,19 @@ public record ChapterText(String sentence, List<String> remainder) {
       // Only the election itself can follow "until".
       progress = Optional.of(wait + takeMain(remainder, wait.isEmpty() ? room : 0));
     }
-    return new ChapterText(
-        Wording.asHeadline(faults.surround(progress)),
-        remainder.stream().map(Clause::text).toList());
+    String sentence = faults.surround(progress);
+    List<String> rest = new ArrayList<>(remainder.stream().map(Clause::text).toList());
+
+    // Where no fault lasts, those of single messages are what the nodes are up against.
+    String messages = MessageFaults.in(chapter.span(), run).describe().orElse(null);
+    if (messages != null
+        && !faults.exist()
+        && sentence.length() + messages.length() <= MAX_LENGTH) {
+      sentence += (advances ? ", despite " : ", with ") + messages;
+    } else if (messages != null) {
+      rest.add(messages);
+    }
+    return new ChapterText(Wording.asHeadline(sentence), List.copyOf(rest));
   }
 
   /** Removes the most important clause, and a second if that is news too, and joins them. */

@@ -34,6 +34,11 @@ final class FaultClauses {
             .toList();
   }
 
+  /** True if a fault holds or ends in the chapter. */
+  boolean exist() {
+    return !faults.isEmpty() || !chapter.changes(StateChange.OfFault.class).isEmpty();
+  }
+
   /** Adds the faults to the clause about the chapter's other changes, which may be empty. */
   String surround(Optional<String> progress) {
     List<String> changes = changes();

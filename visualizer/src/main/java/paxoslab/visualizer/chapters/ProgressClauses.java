@@ -3,15 +3,18 @@ package paxoslab.visualizer.chapters;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.trace.Header;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.TimelineOperation;
@@ -39,6 +42,7 @@ final class ProgressClauses {
             tell(StateChange.Moved.class, this::moves),
             tell(StateChange.Elected.class, this::elections),
             tell(StateChange.Chosen.class, this::choices),
+            tell(StateChange.Overwritten.class, this::overwrites),
             tell(StateChange.CaughtUp.class, this::catchUps),
             tell(StateChange.Completed.class, this::operations),
             tell(StateChange.Preempted.class, this::preemptions),
@@ -133,6 +137,29 @@ final class ProgressClauses {
             .formatted(numbers.size(), plural, numbers.getFirst(), numbers.getLast());
   }
 
+  /** A clause on the peers that learn values which were chosen in earlier chapters. */
+  Optional<String> lateLearning() {
+    Acceptors acceptors = Acceptors.of(run);
+    List<Integer> events =
+        IntStream.rangeClosed(chapter.span().first(), chapter.span().last())
+            .filter(acceptors::learns)
+            .boxed()
+            .toList();
+    if (events.isEmpty() || !run.isPaxosAlone()) {
+      return Optional.empty();
+    }
+    List<Integer> instances = events.stream().map(acceptors::instance).distinct().toList();
+    long learners = events.stream().map(run::lane).distinct().count();
+    String learned =
+        learners * instances.size() == events.size() ? positions(instances) : "earlier decisions";
+    return Optional.of(subject(events.stream().map(run::lane), "learns", "learn") + " " + learned);
+  }
+
+  private String overwrites(List<StateChange.Overwritten> changes) {
+    return "entries are overwritten on "
+        + NodeNames.of(changes.stream().map(StateChange.Overwritten::server).toList(), run);
+  }
+
   private String catchUps(List<StateChange.CaughtUp> changes) {
     return subject(changes.stream().map(StateChange.CaughtUp::server), "catches up", "catch up");
   }
@@ -142,7 +169,9 @@ final class ProgressClauses {
       return Phrases.count(changes.size(), "operation") + " complete";
     }
     TimelineOperation only = changes.getFirst().operation();
-    return run.laneName(only.client()) + " completes " + only.textWithResult(run);
+    // A sharded service's own operations return numbers that mean nothing without its handout.
+    String operation = run.hasGroups() ? only.text(Wording.LABEL_VALUE) : only.textWithResult(run);
+    return run.laneName(only.client()) + " completes " + operation;
   }
 
   private String preemptions(List<StateChange.Preempted> changes) {
@@ -163,9 +192,9 @@ final class ProgressClauses {
 
   private String forgetting(List<StateChange.Forgotten> changes) {
     int highest = changes.getLast().min() - 1;
-    return highest == 0
-        ? "instance 0 is forgotten"
-        : "instances up to " + highest + " are forgotten";
+    return NodeNames.of(run.peerLanes(), run)
+        + " have forgotten "
+        + (highest == 0 ? "instance 0" : "instances 0 to " + highest);
   }
 
   private String snapshots(List<StateChange.Compacted> changes) {

@@ -20,7 +20,10 @@ public sealed interface StateChange {
   /** A value is chosen or committed at a position for the first time. */
   record Chosen(int event, int position) implements StateChange {}
 
-  /** An acceptor rejects a ballot that chooses nothing, because it has promised a rival's. */
+  /**
+   * An acceptor rejects a ballot that chooses nothing, because it has promised a rival's. No value
+   * is chosen yet.
+   */
   record Preempted(int event, int proposer, int rival, int instance) implements StateChange {}
 
   /** A server begins to lead, with a title such as {@code leader of term 2}. */
@@ -31,6 +34,9 @@ public sealed interface StateChange {
 
   /** Every peer has forgotten the instances below {@code min}. */
   record Forgotten(int event, int min) implements StateChange {}
+
+  /** A leader's entries replace uncommitted ones in a server's log. */
+  record Overwritten(int event, int server) implements StateChange {}
 
   /** A server replaces the beginning of its log by a snapshot. */
   record Compacted(int event, int server) implements StateChange {}

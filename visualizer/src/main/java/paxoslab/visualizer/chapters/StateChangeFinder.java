@@ -17,6 +17,7 @@ import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -135,6 +136,9 @@ final class StateChangeFinder {
       }
       if (protocol.snapshotLength(event, server) > protocol.snapshotLength(event - 1, server)) {
         changes.add(new StateChange.Compacted(event, server));
+      } else if (!table.log().hasSlots()
+          && table.log().updateAt(event, server).action() == LogHistory.Action.REPLACES) {
+        changes.add(new StateChange.Overwritten(event, server));
       }
     }
   }
@@ -144,7 +148,10 @@ final class StateChangeFinder {
     Set<List<Integer>> preemptedBallots = new HashSet<>();
     for (int event = 0; event < run.size(); event++) {
       Vote rejection = votes.at(event);
-      if (rejection == null || rejection.granted() || choosesValue(rejection)) {
+      if (rejection == null
+          || rejection.granted()
+          || chosenAt.getOrDefault(rejection.instance(), run.size()) < event
+          || choosesValue(rejection)) {
         continue;
       }
       Vote higher = votes.overtaking(rejection, rejection.acceptor(), event).orElse(null);

@@ -3,6 +3,7 @@ package paxoslab.visualizer.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.chapters.Chapter;
 import paxoslab.visualizer.chapters.StateChange;
@@ -82,12 +83,25 @@ record ChapterMajority(Timeline run, Chapter chapter, Theme theme) {
     return bandOf(holders, theme.decided(), claim, "had stored it");
   }
 
-  /** Empty for fewer than a majority, which a bug or an unseen vote can leave. */
+  /**
+   * Empty for fewer than a majority, which a bug or an unseen vote can leave. Empty too if a later
+   * partition parts the servers, because they would seem to have agreed across it.
+   */
   private Optional<MajorityBand> bandOf(
       Stream<Integer> servers, int colour, String claim, String predicate) {
     List<Integer> members = servers.distinct().sorted().toList();
     String evidence = MajorityBand.names(members, run) + " " + predicate;
-    return 2 * members.size() > run.peerLanes().size()
+    ActiveFaults faults = run.faultsAfter(chapter.span().last());
+    boolean areParted =
+        members.stream()
+            .anyMatch(from ->
+                members.stream()
+                    .anyMatch(to ->
+                        !faults.isDown(from)
+                            && !faults.isDown(to)
+                            && faults.drops(from, to, /* isRequest= */ true)
+                            && !faults.isDeaf(to)));
+    return 2 * members.size() > run.peerLanes().size() && !areParted
         ? Optional.of(new MajorityBand(members, colour, claim, evidence))
         : Optional.empty();
   }

@@ -31,6 +31,7 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
   private static final Box TALL_SIZE = new Box(0, 0, 440, 700);
   private static final double MARGIN = 20;
   private static final double RING_FRACTION = 0.5;
+  private static final double SHARD_TABLE_FRACTION = 0.55;
   private static final double CAPTION_HEIGHT = 2.6 * MajorityBand.LINE_HEIGHT;
   private static final double FOOTER_LINE_HEIGHT = 24;
   private static final double MAX_ROW_HEIGHT = 56;
@@ -126,7 +127,9 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
     NodeState node = Protocol.of(run).node(last(), lane, instance());
     String role = Protocol.of(run).drawsVoteBoxes() || tellsRole(node) ? node.role() : "";
     String caption =
-        faultOf(lane).map(fault -> node.leads() ? role + ", but " + fault : fault).orElse(role);
+        conditionOf(lane)
+            .map(condition -> node.leads() ? role + ", but " + condition : condition)
+            .orElse(role);
     return new NodeState(
         node.state(), caption, node.epoch(), node.leads(), node.down(), node.log());
   }
@@ -136,10 +139,12 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
     return node.leads() || Protocol.of(run).logTerms().isEmpty();
   }
 
-  /** The faults that the ring's shapes don't show, or hardly. */
-  private Optional<String> faultOf(int server) {
+  /** What the ring's shapes don't show of a server, or hardly. */
+  private Optional<String> conditionOf(int server) {
     ActiveFaults faults = run.faultsAfter(last());
-    if (faults.isDeaf(server)) {
+    if (run.isScripted(last(), server)) {
+      return Optional.of("scripted");
+    } else if (faults.isDeaf(server)) {
       return Optional.of("deaf");
     } else if (!faults.isDown(server) && !faults.canCall(server, server)) {
       return Optional.of("paused");
@@ -154,7 +159,16 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
 
   private void drawPanel(Box panel, Optional<MajorityBand> majority, Pen pen) {
     if (GroupLanes.areUsed(run)) {
-      new ShardTable(run, chapter, pen).draw(panel);
+      double tableHeight = SHARD_TABLE_FRACTION * panel.height();
+      new ShardTable(run, chapter, pen)
+          .draw(new Box(panel.x(), panel.y(), panel.width(), tableHeight));
+      new OperationList(run, chapter, pen)
+          .draw(
+              new Box(
+                  panel.x(),
+                  panel.y() + tableHeight + MARGIN,
+                  panel.width(),
+                  panel.height() - tableHeight - MARGIN));
     } else if (Protocol.of(run).logTerms().isEmpty() || Protocol.of(run).longestLog() == 0) {
       new OperationList(run, chapter, pen).draw(panel);
     } else {

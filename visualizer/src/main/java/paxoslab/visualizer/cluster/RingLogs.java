@@ -170,6 +170,17 @@ final class RingLogs {
 
   /** Draws a server's row, whose middle is at a y coordinate of the sketch. */
   private void drawRow(LogTable table, int lane, double y) {
+    if (run.isScripted(index, lane)) {
+      // Empty cells would claim that the server has no entries.
+      Point left = new Point(table.place(table.positions().first(), y).orElseThrow().x(), y);
+      pen.text(
+          "scripted by the test",
+          left.scaled(1 / sketch.px(1)),
+          Pen.TEXT,
+          pen.theme.muted(),
+          Pen.LEFT);
+      return;
+    }
     table.drawRow(lane, y, position -> overwrittenVotes(lane, position).size() + 1);
     for (int position : table.positions()) {
       Box place = table.place(position, y).orElseThrow();

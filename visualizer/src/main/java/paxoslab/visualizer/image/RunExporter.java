@@ -218,7 +218,10 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
 
   /** The type of a slide of the same size, as far as the lanes fit. */
   private DrawingOptions frame() {
-    int servers = timeline.peerLanes().size();
+    int servers =
+        GroupLanes.areUsed(timeline)
+            ? timeline.trace().header().groups().size()
+            : timeline.peerLanes().size();
     int lanes = Math.min(timeline.laneNames().size(), servers + USUAL_CLIENTS);
     double neededHeight =
         MARGINS_HEIGHT + lanes * LANE_HEIGHT + (timeline.hasClients() ? OBJECT_HEIGHT : 0);

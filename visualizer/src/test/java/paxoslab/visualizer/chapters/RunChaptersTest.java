@@ -68,6 +68,7 @@ class RunChaptersTest {
           (text.sentence() + "; " + String.join("; ", text.remainder())).toLowerCase(Locale.ROOT);
 
       checkOperations(said, events);
+      checkLosses(said, events);
       checkCrashes(
           said,
           events,
@@ -87,6 +88,15 @@ class RunChaptersTest {
     } else {
       assertThat(said.contains(" completes ")).as(said).isEqualTo(results == 1);
     }
+  }
+
+  private static void checkLosses(String said, List<TraceEvent> events) {
+    long losses =
+        events.stream()
+            .filter(
+                event -> event instanceof TraceEvent.Drop drop && drop.why() == TraceEvent.Why.LOSS)
+            .count();
+    assertThat(said.contains(losses + " lost")).as(said).isEqualTo(losses > 0);
   }
 
   private static void checkCrashes(String said, List<TraceEvent> events, boolean beginsWithCrash) {

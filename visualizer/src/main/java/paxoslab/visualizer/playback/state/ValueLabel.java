@@ -67,11 +67,13 @@ public final class ValueLabel {
   public static String brief(TimelineOperation operation) {
     if (!operation.label().isEmpty()) {
       return operation.label();
-    } else if (operation.isRead()) {
-      return "get " + operation.key();
+    }
+    String key = operation.key().isEmpty() ? "\"\"" : operation.key();
+    if (operation.isRead()) {
+      return "get " + key;
     }
     String written = operation.written();
-    return operation.key()
+    return key
         + (operation.op().equals("put") ? " = " : " += ")
         + (written.isEmpty() ? "\"\"" : Brief.fit(written, MIN_ARGUMENT_LENGTH));
   }

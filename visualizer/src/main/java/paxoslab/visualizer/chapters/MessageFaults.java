@@ -1,0 +1,68 @@
+package paxoslab.visualizer.chapters;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import paxoslab.trace.TraceEvent;
+import paxoslab.util.Phrases;
+import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
+
+/**
+ * Counts the faults of single messages that end in a chapter. A message that a partition or a crash
+ * stops belongs to that fault instead.
+ *
+ * @param late the messages that arrive after their sender has stopped waiting for the call
+ */
+record MessageFaults(int lost, int duplicated, int late) {
+  static MessageFaults in(EventSpan span, Timeline run) {
+
+    int lost = 0;
+    int duplicated = 0;
+    int late = 0;
+    for (int event = span.first(); event <= span.last(); event++) {
+      if (run.event(event) instanceof TraceEvent.Drop drop) {
+        lost += drop.why() == TraceEvent.Why.LOSS ? 1 : 0;
+        late += drop.why() == TraceEvent.Why.LATE && !answersFaultyRequest(event, run) ? 1 : 0;
+      } else if (run.event(event) instanceof TraceEvent.Deliver) {
+        for (Arrow request : run.arrows().ending(event).toList()) {
+          if (request.copy()) {
+            duplicated++;
+          } else if (isLate(request, run)) {
+            late++;
+          }
+        }
+      }
+    }
+    return new MessageFaults(lost, duplicated, late);
+  }
+
+  private static boolean isLate(Arrow request, Timeline run) {
+    long timeout = run.trace().header().rpcTimeoutMicros();
+    return timeout > 0 && run.time(request.end()) - run.time(request.start()) > timeout;
+  }
+
+  /** True if a reply is dropped only because its request was late, or a duplicate. */
+  private static boolean answersFaultyRequest(int drop, Timeline run) {
+    int arrival = run.sent(drop) < 0 ? -1 : run.cause(run.sent(drop));
+    return arrival >= 0
+        && run.arrows().ending(arrival).anyMatch(request -> request.copy() || isLate(request, run));
+  }
+
+  /** Such as {@code 6 lost and 2 late messages}; empty if there are none. */
+  Optional<String> describe() {
+    List<String> counts = new ArrayList<>();
+    addCount(counts, lost, "lost");
+    addCount(counts, duplicated, "duplicated");
+    addCount(counts, late, "late");
+    String noun = lost + duplicated + late == 1 ? " message" : " messages";
+    return counts.isEmpty() ? Optional.empty() : Optional.of(Phrases.joinWithAnd(counts) + noun);
+  }
+
+  private static void addCount(List<String> counts, int count, String adjective) {
+    if (count > 0) {
+      counts.add(String.format(Locale.ROOT, "%,d %s", count, adjective));
+    }
+  }
+}
