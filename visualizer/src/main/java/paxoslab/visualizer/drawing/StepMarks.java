@@ -55,9 +55,9 @@ final class StepMarks extends DiagramPainter {
     for (Route route : Route.apart(routes, sketch.px(CLOCK_WIDTH), plan)) {
       Arrow arrow = route.arrow();
       boolean current = step.current().arrows().contains(arrow) || causesChange(arrow);
-      // The messages from earlier pages are too many to show before they arrive.
+      // The servers' messages from earlier pages are too many to show before they arrive.
       boolean isAwaited = arrow.start() < step.firstEvent() && arrow.isUnderWay(plan.present());
-      if (plan.isHidden(arrow.start()) || (isAwaited && !current)) {
+      if (plan.isHidden(arrow.start()) || (isAwaited && !current && !arrow.isOfClient(timeline))) {
         continue;
       }
       Polyline line = labels.arrow(draw(route.clear(plan), current));

@@ -36,10 +36,10 @@ import paxoslab.visualizer.playback.state.ServerTable;
 /**
  * Divides the steps of a {@link ReplayPart} into pages that each fit a screen. A page covers the
  * events from the previous page's last step to its own, and draws every message that leaves or ends
- * there. Earlier messages that an action on the page waited for come from the left edge, except a
- * store's requests. A page is laid out as a whole, so each of its steps only adds to the diagram
- * and nothing moves. No page has steps of two chapters, and all pages of a chapter have its {@link
- * ChapterLayout}.
+ * there. Clients' messages that are still in flight come from the left edge, as do those that an
+ * action on the page waited for, except a store's requests. A page is laid out as a whole, so each
+ * of its steps only adds to the diagram and nothing moves. No page has steps of two chapters, and
+ * all pages of a chapter have its {@link ChapterLayout}.
  */
 final class StepPages implements Pages {
   private static final int MAX_STEPS = 6;
@@ -239,6 +239,10 @@ final class StepPages implements Pages {
       arrows.addAll(step.layer().arrows());
     }
     int before = part.indexBefore(first);
+    run.arrows().crossing(before, before + 1).stream()
+        .filter(arrow -> arrow.isOfClient(run) && arrow.start() <= before && before < arrow.end())
+        .filter(arrow -> arrowsByEvent.getOrDefault(arrow.start(), List.of()).contains(arrow))
+        .forEach(arrows::add);
     for (Implied implied : during(impliedByEvent, first, end)) {
       if (implied.markedAt <= before) {
         arrows.add(implied.message);
