@@ -21,6 +21,7 @@ import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.drawing.layout.ProofContents;
 import paxoslab.visualizer.drawing.layout.Viewport;
 import paxoslab.visualizer.drawing.layout.WhatIfColumns;
+import paxoslab.visualizer.playback.state.ShardHistory;
 
 /** Draws a break in the lanes where a long time passes, and a band where messages are omitted. */
 final class PauseMarks extends DiagramPainter {
@@ -250,8 +251,14 @@ final class PauseMarks extends DiagramPainter {
     labels.requireFrom(labels.size() - 1);
   }
 
-  /** On a client's lane, the slashes would strike through a bar and its text. */
+  /**
+   * The slashes would strike through the bar of an operation or of a group's shards, and its text.
+   */
   private boolean hasBreaks(int lane) {
+    if (view.isGroupLane(lane)) {
+      ShardHistory shards = ShardHistory.ofGroups(timeline);
+      return shards.holdings(shards.groupOf(lane)).isEmpty();
+    }
     return !plan.hasBars() || !timeline.isClient(lane) || view.hasGroupBoxes();
   }
 
