@@ -54,11 +54,12 @@ public final class WindowBench implements Workload {
     Stopwatch opening = new Stopwatch();
     Timeline run = new Timeline(TraceFile.open(trace).trace());
     Diagram diagram = new Diagram(run, ImagePainter.measure());
-    Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
-    steps.get(0); // The overview is part of opening.
+    Steps.talk(run, LectureStops.NONE, RunSources.NONE).get(0); // The overview is part of opening.
     String label = String.format("opening %,d events", events);
+    Figure opened = opening.figure(label, opening.cpuSeconds(), "CPU-s", "2");
+    Steps steps = Steps.byChapter(run, RunSources.NONE);
     return List.of(
-        opening.figure(label, opening.cpuSeconds(), "CPU-s", "2"),
+        opened,
         measureFrames(steps, diagram, DEFAULT_ZOOM, "a frame"),
         measureFrames(steps, diagram, DEFAULT_ZOOM.zoomed(0), "a frame with the whole run"),
         measureExport());

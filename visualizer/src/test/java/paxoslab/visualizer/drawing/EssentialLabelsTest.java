@@ -51,12 +51,9 @@ class EssentialLabelsTest {
     Timeline run = new Timeline(TraceFile.open(file).trace(), Figure.diagramNotes(file));
     LectureStops stops = LectureStops.of(run);
     Drawing drawing =
-        new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
-            .drawStop(
-                new DrawingOptions(1280, 720, Theme.LIGHT, 1.5),
-                stops,
-                stops.notes().lastKey(),
-                false);
+        new LectureDiagrams(
+                new Diagram(run, (text, font) -> text.length() * font.size() * 0.55), run, stops)
+            .draw(new DrawingOptions(1280, 720, Theme.LIGHT, 1.5), stops.notes().lastKey());
     List<String> texts = drawing.marks(Mark.Words.class).stream().map(Mark.Words::text).toList();
     assertThat(texts).noneMatch(text -> text.startsWith("\"…"));
     assertThat(String.join(" ", texts)).contains(words);

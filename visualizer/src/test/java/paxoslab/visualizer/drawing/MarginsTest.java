@@ -249,7 +249,8 @@ class MarginsTest {
     LectureStops stops = LectureStops.of(run);
 
     Drawing drawing =
-        diagram(run).drawStop(FRAME.scaled(1.2), stops, stops.notes().lastKey(), false);
+        new LectureDiagrams(diagram(run), run, stops)
+            .draw(FRAME.scaled(1.2), stops.notes().lastKey());
 
     Mark.Words name = word(drawing, "ada should be");
     assertThat(drawing.marks(Mark.Words.class))

@@ -34,12 +34,9 @@ class RouteTest {
     Path file = ProjectRoot.ofProcess().resolve("docs/gallery/" + name + ".jsonl");
     Timeline run = new Timeline(TraceFile.open(file).trace());
     LectureStops stops = LectureStops.of(Notes.of(file), run);
-    return new Diagram(run, (text, font) -> text.length() * font.size() * 0.55)
-        .drawStop(
-            DrawingOptions.of(width, height, Theme.LIGHT).scaled(1.2),
-            stops,
-            stops.notes().lastKey(),
-            false);
+    return new LectureDiagrams(
+            new Diagram(run, (text, font) -> text.length() * font.size() * 0.55), run, stops)
+        .draw(DrawingOptions.of(width, height, Theme.LIGHT).scaled(1.2), stops.notes().lastKey());
   }
 
   private static DiagramLayout layOut(Timeline run, Predicate<TraceEvent> kept) {
@@ -162,7 +159,8 @@ class RouteTest {
     Set<Boolean> seen = new HashSet<>();
     for (int stop : stops.notes().keySet()) {
       Drawing slide =
-          diagram.drawStop(DrawingOptions.of(1920, 1080, Theme.LIGHT), stops, stop, false);
+          new LectureDiagrams(diagram, run, stops)
+              .draw(DrawingOptions.of(1920, 1080, Theme.LIGHT), stop);
       double legendTop = slide.height() - 60;
       boolean drawsLoss =
           slide.marks(Mark.Cross.class).stream().anyMatch(cross -> cross.centre().y() < legendTop);

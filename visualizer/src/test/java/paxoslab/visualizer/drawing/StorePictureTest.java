@@ -161,7 +161,8 @@ class StorePictureTest {
     for (int width = 900; width <= 1800; width += 50) {
       DrawingOptions frame = new DrawingOptions(width, 700, THEME, 1);
       Drawing drawing =
-          new Diagram(run, MEASURE).drawStop(frame, stops, stops.notes().lastKey(), false);
+          new LectureDiagrams(new Diagram(run, MEASURE), run, stops)
+              .draw(frame, stops.notes().lastKey());
       List<Mark.Disc> heard =
           drawing.marks(Mark.Disc.class).stream().filter(disc -> disc.radius() == 4).toList();
       assertThat(heard).isNotEmpty();
@@ -219,7 +220,8 @@ class StorePictureTest {
     Timeline run = new Timeline(TraceFile.open(file).trace());
     LectureStops stops = LectureStops.of(Notes.of(file), run);
     DrawingOptions frame = new DrawingOptions(1600, 700, THEME, 1);
-    return new Diagram(run, MEASURE).drawStop(frame, stops, stops.notes().lastKey(), false);
+    return new LectureDiagrams(new Diagram(run, MEASURE), run, stops)
+        .draw(frame, stops.notes().lastKey());
   }
 
   @Test

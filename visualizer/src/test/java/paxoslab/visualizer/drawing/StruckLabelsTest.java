@@ -72,8 +72,8 @@ class StruckLabelsTest {
     DrawingOptions frame = new DrawingOptions(1280, 720, Theme.LIGHT, DrawingOptions.SLIDE * 2 / 3);
     assertThat(
             struckTexts(
-                new Diagram(run, ImagePainter.measure())
-                    .drawStop(frame, stops, stops.notes().lastKey(), /* asks= */ false)))
+                new LectureDiagrams(new Diagram(run, ImagePainter.measure()), run, stops)
+                    .draw(frame, stops.notes().lastKey())))
         .isEmpty();
   }
 }
