@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Arrow;
@@ -26,7 +27,7 @@ record MessageFaults(int lost, int duplicated, int late) {
         lost += drop.why() == TraceEvent.Why.LOSS ? 1 : 0;
         late += drop.why() == TraceEvent.Why.LATE && !answersFaultyRequest(event, run) ? 1 : 0;
       } else if (run.event(event) instanceof TraceEvent.Deliver) {
-        for (Arrow request : run.arrows().ending(event).toList()) {
+        for (Arrow request : arrivingAt(event, run).toList()) {
           if (request.copy()) {
             duplicated++;
           } else if (isLate(request, run)) {
@@ -38,6 +39,13 @@ record MessageFaults(int lost, int duplicated, int late) {
     return new MessageFaults(lost, duplicated, late);
   }
 
+  /** A message's copies are found by where they leave, because a search by their end is slow. */
+  private static Stream<Arrow> arrivingAt(int event, Timeline run) {
+    return run.sent(event) < 0
+        ? Stream.empty()
+        : run.arrows().leaving(run.sent(event)).filter(copy -> copy.end() == event);
+  }
+
   private static boolean isLate(Arrow request, Timeline run) {
     long timeout = run.trace().header().rpcTimeoutMicros();
     return timeout > 0 && run.time(request.end()) - run.time(request.start()) > timeout;
@@ -47,7 +55,7 @@ record MessageFaults(int lost, int duplicated, int late) {
   private static boolean answersFaultyRequest(int drop, Timeline run) {
     int arrival = run.sent(drop) < 0 ? -1 : run.cause(run.sent(drop));
     return arrival >= 0
-        && run.arrows().ending(arrival).anyMatch(request -> request.copy() || isLate(request, run));
+        && arrivingAt(arrival, run).anyMatch(request -> request.copy() || isLate(request, run));
   }
 
   /** Such as {@code 6 lost and 2 late messages}; empty if there are none. */
