@@ -20,10 +20,7 @@ public sealed interface StateChange {
   /** A value is chosen or committed at a position for the first time. */
   record Chosen(int event, int position) implements StateChange {}
 
-  /**
-   * An acceptor rejects a ballot that chooses nothing, because it has promised a rival's. No value
-   * is chosen yet.
-   */
+  /** A proposer can no longer get a majority, because of a rival's higher ballot. */
   record Preempted(int event, int proposer, int rival, int instance) implements StateChange {}
 
   /** A server begins to lead, with a title such as {@code leader of term 2}. */

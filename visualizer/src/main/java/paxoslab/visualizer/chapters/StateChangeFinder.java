@@ -10,12 +10,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import paxoslab.visualizer.playback.GroupLanes;
-import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.Campaign;
+import paxoslab.visualizer.playback.state.Campaigns;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Operations;
@@ -144,36 +144,15 @@ final class StateChangeFinder {
   }
 
   private void addPreemptions() {
-    Votes votes = Votes.of(run);
-    Set<List<Integer>> preemptedBallots = new HashSet<>();
-    for (int event = 0; event < run.size(); event++) {
-      Vote rejection = votes.at(event);
-      if (rejection == null
-          || rejection.granted()
-          || chosenAt.getOrDefault(rejection.instance(), run.size()) < event
-          || choosesValue(rejection)) {
-        continue;
-      }
-      Vote higher = votes.overtaking(rejection, rejection.acceptor(), event).orElse(null);
-      if (higher != null
-          && higher.proposer() != rejection.proposer()
-          && preemptedBallots.add(List.of(rejection.instance(), rejection.ballot()))) {
+    for (Campaigns.Preemption preemption : Campaigns.of(run).preemptions()) {
+      Campaign loser = preemption.loser();
+      // Once a value is chosen, the proposers only find that out.
+      if (preemption.index() < chosenAt.getOrDefault(loser.instance(), run.size())) {
         changes.add(
             new StateChange.Preempted(
-                event, rejection.proposer(), higher.proposer(), rejection.instance()));
+                preemption.index(), loser.proposer(), preemption.rival(), loser.instance()));
       }
     }
-  }
-
-  /** True if a majority accepts the vote's ballot, which a single rejection doesn't prevent. */
-  private boolean choosesValue(Vote vote) {
-    Votes votes = Votes.of(run);
-    return votes.inPhase(vote.instance(), vote.ballot(), Phase.ACCEPT).stream()
-            .filter(Vote::granted)
-            .map(Vote::acceptor)
-            .distinct()
-            .count()
-        >= votes.quorum();
   }
 
   private void addForgetting() {

@@ -15,6 +15,8 @@ import paxoslab.visualizer.playback.ballots.Tally;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.narration.VoteTally;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Campaign;
+import paxoslab.visualizer.playback.state.Campaigns;
 import paxoslab.visualizer.playback.state.Roles;
 
 /**

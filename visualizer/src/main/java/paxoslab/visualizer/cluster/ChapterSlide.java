@@ -67,7 +67,7 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
     NodeMarks servers = new NodeMarks(run, now, instance(), servers(), ring, pen);
     servers.drawLinks();
     majority.ifPresent(band -> band.draw(ring, pen, /* layer= */ 0));
-    servers.drawNodes(NodeMarks.NO_NODE, NodeMarks.NO_NODE, /* waits= */ List.of());
+    servers.drawServersAtRest();
     return new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
   }
 

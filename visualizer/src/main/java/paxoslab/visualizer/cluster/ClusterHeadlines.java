@@ -16,6 +16,8 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Campaign;
+import paxoslab.visualizer.playback.state.Campaigns;
 
 /**
  * Lists the notable events of a run, each with a one-line headline such as "s1 crashes", for the

@@ -95,10 +95,20 @@ record NodeMarks(
         Set<Integer> votes = Protocol.of(run).votes(now.index(), lane).orElse(null);
         drawServer(lane, votes);
         drawRoleAndWait(lane, waits, votes);
+        drawTimeout(lane);
       }
       if (lane == blamed) {
         pen.ring(centre, ring.radius(lane) + 7, /* width= */ 6, pen.theme.violation());
       }
+    }
+  }
+
+  /** Draws the servers alone, without the timers that a still picture can't explain. */
+  void drawServersAtRest() {
+    for (int lane : run.peerLanes()) {
+      Set<Integer> votes = Protocol.of(run).votes(now.index(), lane).orElse(null);
+      drawServer(lane, votes);
+      drawRoleAndWait(lane, /* waits= */ List.of(), votes);
     }
   }
 
@@ -244,6 +254,16 @@ record NodeMarks(
     pen.text(text, centre, new Font(fontSize * shrink, /* bold= */ true), ink, Pen.CENTRE);
   }
 
+  private boolean hasJustTimedOut(int lane) {
+    return RunAnimation.of(run).hasJustTimedOut(lane, now) && Ring.groups(run).size() == 1;
+  }
+
+  private void drawTimeout(int lane) {
+    if (!nodes.get(lane).down() && hasJustTimedOut(lane)) {
+      drawClock(lane, "timeout", pen.theme.text());
+    }
+  }
+
   /** Draws a server's countdown arc, and a caption with its role or what it is waiting for. */
   private void drawRoleAndWait(
       int lane, List<RunAnimation.Wait> waits, @Nullable Set<Integer> votes) {
@@ -258,9 +278,7 @@ record NodeMarks(
             .filter(anyWait -> anyWait.lane() == lane)
             .reduce((_, last) -> last)
             .orElse(null);
-    if (RunAnimation.of(run).hasJustTimedOut(lane, now) && Ring.groups(run).size() == 1) {
-      drawClock(lane, "timeout", theme.text());
-    } else if (wait != null && !wait.disk()) {
+    if (wait != null && !wait.disk() && !hasJustTimedOut(lane)) {
       drawClock(lane, "", theme.muted());
     }
     if (wait != null) {

@@ -9,6 +9,7 @@ import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Proposers;
+import paxoslab.visualizer.playback.state.Campaigns;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
 /** Reports when a client or a Paxos proposer retries, and when a proposer adopts a value. */

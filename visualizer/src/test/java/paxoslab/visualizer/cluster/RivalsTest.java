@@ -26,6 +26,8 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.file.TraceFile;
+import paxoslab.visualizer.playback.state.Campaign;
+import paxoslab.visualizer.playback.state.Campaigns;
 
 /** In {@code rivals}, p0 and p2 propose at the same moment, with the ballots 5 and 7. */
 class RivalsTest {

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.playback.protocol;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
@@ -187,10 +187,13 @@ final class LabProtocol extends Protocol {
     if (paxos != null) {
       return paxos.logPositions(event, now);
     }
-    return Stream.concat(
-            ServerTable.ofReplication(run).slotPositions(event).boxed(),
-            history().changedPositions(event, run.lane(event)).stream())
-        .toList();
+    List<Integer> positions =
+        new ArrayList<>(ServerTable.ofReplication(run).slotPositions(event).boxed().toList());
+    positions.addAll(history().changedPositions(event, run.lane(event)));
+    if (!history().hasSlots() && run.event(event) instanceof TraceEvent.Send) {
+      positions.addAll(history().positionsSentAt(event, run));
+    }
+    return positions;
   }
 
   @Override

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Timeline;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Value;
 
@@ -357,6 +358,22 @@ public sealed class LogHistory permits SlotLog {
       return new Update(Action.COMMITS, last.text(), "commits " + last.quoted());
     }
     return Update.NONE;
+  }
+
+  /** The positions, from 0, of the entries of its sender's log that a request carries. */
+  public List<Integer> positionsSentAt(int index, Timeline run) {
+    List<Value> carried =
+        new ArrayList<>(Records.findNested(Records.body(run.carries(index)), Value.class).toList());
+    carried.removeIf(value -> !(value instanceof Value.Struct));
+    List<Entry> log = at(index, run.lane(index));
+    List<Integer> positions = new ArrayList<>();
+    // The message's own record is no entry. An entry that is in the log twice is the later one.
+    for (int position = log.size() - 1; position >= 0 && carried.size() > 1; position--) {
+      if (carried.remove(log.get(position).value())) {
+        positions.add(position);
+      }
+    }
+    return positions.reversed();
   }
 
   /** True if the delivery of a message changes its receiver's log. */

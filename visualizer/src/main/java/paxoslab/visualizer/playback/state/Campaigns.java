@@ -1,4 +1,4 @@
-package paxoslab.visualizer.cluster;
+package paxoslab.visualizer.playback.state;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,14 +18,13 @@ import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
-import paxoslab.visualizer.playback.state.Acceptors;
 
 /**
  * Finds the {@link Campaign}s of a run's Paxos proposers, which of them are rivals, and who
  * preempts whom. An answer for an event depends on no later event, so that a live run gives nothing
  * away.
  */
-final class Campaigns {
+public final class Campaigns {
   private final Timeline run;
   private final Map<Slot, Contest> contests = new HashMap<>();
 
@@ -40,7 +39,7 @@ final class Campaigns {
    * @param rival the proposer of the highest of them
    * @param acceptors how many acceptors have turned to one
    */
-  record Preemption(int index, Campaign loser, int rival, int acceptors) {}
+  public record Preemption(int index, Campaign loser, int rival, int acceptors) {}
 
   /** An instance of one replica group. */
   private record Slot(Optional<Header.Group> group, int instance) {}
@@ -54,7 +53,7 @@ final class Campaigns {
     final Map<Integer, Integer> rivalSince = new HashMap<>();
   }
 
-  static Campaigns of(Timeline run) {
+  public static Campaigns of(Timeline run) {
     return run.cached(Campaigns.class, () -> new Campaigns(run));
   }
 
@@ -101,7 +100,8 @@ final class Campaigns {
   }
 
   private void findPreemptions(Vote vote, int index) {
-    List<Integer> acceptors = Ring.groupOf(vote.acceptor(), run);
+    List<Integer> acceptors =
+        run.group(vote.acceptor()).map(Header.Group::nodes).orElse(run.peerLanes());
     for (Campaign campaign : inGroup(vote.instance(), vote.acceptor(), index).toList()) {
       List<Vote> defections = new ArrayList<>();
       acceptors.forEach(lane -> defection(campaign, lane, index).ifPresent(defections::add));
@@ -132,7 +132,7 @@ final class Campaigns {
   }
 
   /** A proposer's last campaign since it restarted, even if that is over. */
-  Optional<Campaign> latest(int instance, int proposer, int index) {
+  public Optional<Campaign> latest(int instance, int proposer, int index) {
     return Optional.ofNullable(contest(instance, proposer).campaigns.get(proposer))
         .map(campaigns -> campaigns.floorEntry(index))
         .map(Map.Entry::getValue)
@@ -140,7 +140,7 @@ final class Campaigns {
   }
 
   /** A proposer's campaign after an event; empty if it is down or knows the outcome. */
-  Optional<Campaign> running(int instance, int proposer, int index) {
+  public Optional<Campaign> running(int instance, int proposer, int index) {
     return latest(instance, proposer, index)
         .filter(_ -> !run.faultsAfter(index).isDown(proposer))
         .filter(_ -> {
@@ -150,7 +150,7 @@ final class Campaigns {
   }
 
   /** The running campaigns in the replica group of a server. */
-  Stream<Campaign> inGroup(int instance, int lane, int index) {
+  public Stream<Campaign> inGroup(int instance, int lane, int index) {
     return contest(instance, lane).campaigns.keySet().stream()
         .flatMap(proposer -> running(instance, proposer, index).stream());
   }
@@ -158,7 +158,7 @@ final class Campaigns {
   /**
    * A proposer's number among the run's rivals, from 0; empty if it has had none in an instance.
    */
-  OptionalInt rivalNumber(int instance, int proposer, int index) {
+  public OptionalInt rivalNumber(int instance, int proposer, int index) {
     Map<Integer, Integer> rivalSince = contest(instance, proposer).rivalSince;
     return rivalSince.getOrDefault(proposer, Integer.MAX_VALUE) <= index
         ? OptionalInt.of(rivals.indexOf(proposer))
@@ -166,11 +166,11 @@ final class Campaigns {
   }
 
   /** All preemptions, in the order of their events. */
-  List<Preemption> preemptions() {
+  public List<Preemption> preemptions() {
     return List.copyOf(preemptions.values());
   }
 
-  Optional<Preemption> preemption(Campaign campaign, int index) {
+  public Optional<Preemption> preemption(Campaign campaign, int index) {
     return Optional.ofNullable(preemptions.get(campaign)).filter(found -> found.index() <= index);
   }
 
@@ -178,7 +178,7 @@ final class Campaigns {
    * The rival that has made a campaign fail by an event. A proposer may give up after one
    * rejection, although a majority is still to be had.
    */
-  Optional<Integer> victor(Campaign campaign, int index) {
+  public Optional<Integer> victor(Campaign campaign, int index) {
     return preemption(campaign, index)
         .map(Preemption::rival)
         .or(() ->

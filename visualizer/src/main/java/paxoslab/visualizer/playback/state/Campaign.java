@@ -1,4 +1,4 @@
-package paxoslab.visualizer.cluster;
+package paxoslab.visualizer.playback.state;
 
 import java.util.Objects;
 import paxoslab.visualizer.playback.Phase;
@@ -11,14 +11,14 @@ import paxoslab.visualizer.playback.ballots.Tally;
  *
  * @param start the index of the event that sends its first request
  */
-record Campaign(int instance, int proposer, int ballot, int start) {
+public record Campaign(int instance, int proposer, int ballot, int start) {
   /** The phase that it is in after an event. */
-  Phase phase(int index, Timeline run) {
+  public Phase phase(int index, Timeline run) {
     return Objects.requireNonNull(run.phase(request(index, run)));
   }
 
   /** The votes that its proposer has for that phase. */
-  Tally tally(int index, Timeline run) {
+  public Tally tally(int index, Timeline run) {
     return Proposers.of(run).tally(request(index, run), index);
   }
 
