@@ -1,5 +1,7 @@
 package paxoslab.child;
 
+import java.lang.invoke.MethodType;
+import java.lang.reflect.RecordComponent;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -119,6 +121,7 @@ public final class Codec<T> {
    */
   @SuppressWarnings("unchecked")
   public static <R> Codec<R> record(Class<R> type, Codec<?>... componentCodecs) {
+    requireFit(type, componentCodecs);
     RecordClass recordClass = RecordClass.of(type);
     return new Codec<>(
         type,
@@ -138,6 +141,21 @@ public final class Codec<T> {
             throw new BrokenFrameException("no " + type.getSimpleName() + ": " + e.getCause());
           }
         });
+  }
+
+  /** The compiler can't check these, and a misfit would show only when a rare value is sent. */
+  private static void requireFit(Class<?> type, Codec<?>[] componentCodecs) {
+    RecordComponent[] components = type.getRecordComponents();
+    if (components.length != componentCodecs.length) {
+      throw new IllegalArgumentException(type + " has " + components.length + " components");
+    }
+    for (int i = 0; i < components.length; i++) {
+      Class<?> boxed = MethodType.methodType(components[i].getType()).wrap().returnType();
+      Class<?> encoded = componentCodecs[i].type;
+      if (!boxed.isAssignableFrom(encoded) && !encoded.isAssignableFrom(boxed)) {
+        throw new IllegalArgumentException(components[i] + " of " + type + " is no " + encoded);
+      }
+    }
   }
 
   /**
