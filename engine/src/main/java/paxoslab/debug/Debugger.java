@@ -211,6 +211,18 @@ public final class Debugger {
     return Optional.empty();
   }
 
+  /** The Paxos that runs at a node, if that is a server of part B's store. */
+  synchronized PaxosLayer paxosBelow(int node) throws DebugException {
+    Solution solution = replayOnce().tracedSolution;
+    if (!solution.kit().isPaxos() || !nodes().isStore() || isClient(node)) {
+      return PaxosLayer.NONE;
+    }
+    return PaxosLayer.of(
+        record(node),
+        simpleName(solution.serverClass()) + ".java",
+        simpleName(solution.peerClass()) + ".java");
+  }
+
   /** The trace numbers the servers ("peers") first, and then the clients. */
   private boolean isClient(int node) {
     return node >= trace.header().peers();
@@ -403,6 +415,10 @@ public final class Debugger {
     if (nodes.isClient(node)) {
       name = solution.clientClass();
     }
-    return name.substring(name.lastIndexOf('.') + 1);
+    return simpleName(name);
+  }
+
+  private static String simpleName(String className) {
+    return className.substring(className.lastIndexOf('.') + 1);
   }
 }

@@ -42,6 +42,18 @@ final class FailingStepSearch {
   private static final Set<RuleEntry> LIMIT_RULES =
       Set.of(HostRules.RUN_LIMITS, HostRules.TASK_LEAK);
 
+  /** The causes of a stall that lie in a store's server rather than in its Paxos. */
+  private static final Set<Cause> SERVER_CAUSES =
+      Set.of(
+          Cause.SERVER_REFUSES,
+          Cause.SERVER_SILENT,
+          Cause.SERVER_FORGOT,
+          Cause.SERVER_DONE_EARLY,
+          Cause.NEEDLESS_PROPOSAL,
+          Cause.PROPOSED_IN_MANY,
+          Cause.DONE_UNCALLED,
+          Cause.LONG_SLEEP);
+
   private final Debugger debugger;
   private final Trace trace;
   private final RunIndex run;
@@ -105,8 +117,35 @@ final class FailingStepSearch {
     if (!recording.covers(trace.events().getLast().id())) {
       return Optional.empty();
     }
-    Optional<Turn> lastEvidence = lastOwnEvidence().flatMap(event -> recording.turn(event.id()));
-    return WaitingTask.find(recording, run, namedLines(), lastEvidence);
+    PaxosLayer hidden = hiddenLayer(failure.peer());
+    // A step of Paxos alone doesn't say which of the server's tasks should have acted.
+    Optional<Turn> lastEvidence =
+        lastOwnEvidence()
+            .flatMap(event -> recording.turn(event.id()))
+            .filter(turn -> turn.lines.isEmpty() || !hidden.linesAbove(turn.lines).isEmpty());
+    return refusingHandler(recording)
+        .or(() -> WaitingTask.find(recording, run, namedLines(), lastEvidence, hidden))
+        .map(task -> task.above(hidden))
+        .filter(task -> !task.ownLines().isEmpty());
+  }
+
+  /** The handler that waited in vain, and then asked its client to retry. */
+  private Optional<WaitingTask> refusingHandler(Recording recording) {
+    if (!failure.hasCause(Cause.SERVER_REFUSES)) {
+      return Optional.empty();
+    }
+    List<Turn> evidence =
+        ownEvidence().flatMap(event -> recording.turn(event.id()).stream()).toList();
+    return WaitingTask.findEndedHandler(recording, namedLines(), evidence);
+  }
+
+  /** The code to leave out at a stalled node: a store's Paxos, unless the report points to it. */
+  PaxosLayer hiddenLayer(int node) throws DebugException {
+    if (failure.cause() != null && !failure.hasAnyCause(SERVER_CAUSES)) {
+      return PaxosLayer.NONE;
+    }
+    PaxosLayer paxos = debugger.paxosBelow(node);
+    return namedLines().stream().anyMatch(paxos::contains) ? PaxosLayer.NONE : paxos;
   }
 
   /**
@@ -159,10 +198,13 @@ final class FailingStepSearch {
   }
 
   private Optional<TraceEvent> lastOwnEvidence() {
+    return ownEvidence().max(Comparator.comparingInt(TraceEvent::id));
+  }
+
+  private Stream<TraceEvent> ownEvidence() {
     return failure.evidence().stream()
         .flatMap(id -> run.event(id).stream())
-        .filter(event -> event.peer() == failure.peer())
-        .max(Comparator.comparingInt(TraceEvent::id));
+        .filter(event -> event.peer() == failure.peer());
   }
 
   /**

@@ -108,7 +108,8 @@ public final class FailureInspector {
     ValueSelector selector = selector(at.node(), search);
     int event = recording.turn(at.event()).map(turn -> turn.event).orElse(at.event());
     if (failure.isStall() && !failure.origin().proved() && failure.causingRule().isEmpty()) {
-      return selector.ofIdleStep(event, recording.linesOfStep(at.event()));
+      PaxosLayer hidden = search.hiddenLayer(at.node());
+      return selector.ofIdleStep(event, hidden.linesAbove(recording.linesOfStep(at.event())));
     }
     List<RecordedLine> lines = recording.linesUpTo(at);
     Place failingLine = debugger.failingLine().orElse(null);

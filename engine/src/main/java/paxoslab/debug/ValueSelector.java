@@ -37,6 +37,10 @@ record ValueSelector(Recording recording, RunIndex run, Set<Place> namedLines) {
   private static final Comparator<Decision> LATEST_FIRST =
       Comparator.comparingInt(Decision::index).reversed();
 
+  private static final Comparator<Decision> MOST_SKIPPED =
+      Comparator.comparingInt((Decision decision) -> -decision.skipped().size())
+          .thenComparing(LATEST_FIRST);
+
   /** For a step that did something wrong at a line, which is null if it is unknown. */
   Optional<SeenValues> ofWrongStep(int event, List<RecordedLine> lines, @Nullable Place line) {
     Set<Place> path = pathTo(line, lines);
@@ -60,7 +64,7 @@ record ValueSelector(Recording recording, RunIndex run, Set<Place> namedLines) {
 
   /** For a step that should have made progress. */
   Optional<SeenValues> ofIdleStep(int event, List<RecordedLine> lines) {
-    List<Decision> shown = obstacles(lines);
+    List<Decision> shown = obstacles(lines, MOST_SKIPPED);
     return values(
         Scene.STEP,
         event,
@@ -73,7 +77,8 @@ record ValueSelector(Recording recording, RunIndex run, Set<Place> namedLines) {
     Wait wait = task.waiting().wait;
     Place waitsAt = wait.stack().getFirst();
     if (task.repeats()) {
-      List<Decision> shown = obstacles(task.lines());
+      List<Decision> shown =
+          obstacles(task.lines(), task.waiting().isOpen() ? MOST_SKIPPED : untakenExitsFirst(task));
       return values(
           Scene.LOOP,
           wait.since(),
@@ -147,16 +152,21 @@ record ValueSelector(Recording recording, RunIndex run, Set<Place> namedLines) {
     return path;
   }
 
+  /** A handler that gave up has missed an exit of its loop, whatever its callees have skipped. */
+  private static Comparator<Decision> untakenExitsFirst(WaitingTask handler) {
+    int loopDepth = handler.depth();
+    return Comparator.comparing((Decision decision) -> decision.skipped().isEmpty())
+        .thenComparingInt(decision -> Math.abs(decision.parts().getFirst().depth() - loopDepth))
+        .thenComparing(MOST_SKIPPED);
+  }
+
   /** The named lines and the conditions. A named line leads only if it is a condition. */
-  private List<Decision> obstacles(List<RecordedLine> lines) {
-    Comparator<Decision> mostSkipped =
-        Comparator.comparingInt((Decision decision) -> -decision.skipped().size())
-            .thenComparing(LATEST_FIRST);
+  private List<Decision> obstacles(List<RecordedLine> lines, Comparator<Decision> order) {
     Comparator<Decision> namedFirst = Comparator.comparing(decision -> !isNamed(decision));
     return best(
             lines,
             decision -> decision.isCondition() || isNamed(decision),
-            namedFirst.thenComparing(mostSkipped))
+            namedFirst.thenComparing(order))
         .stream()
         .sorted(Comparator.comparing(decision -> !decision.isCondition()))
         .toList();

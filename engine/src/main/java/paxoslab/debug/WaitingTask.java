@@ -14,7 +14,8 @@ import paxoslab.wire.Place;
 
 /**
  * A task that is still waiting at the end of a recording, with the code that led to its wait. For a
- * loop, that is the last round: all that ran since the task last waited at the same place.
+ * loop, that is the last round: all that ran since the task last waited at the same place. It may
+ * also be a handler that has given up waiting, with all of its code.
  *
  * @param repeats true if it has waited at the same place before
  * @param lines the task's own lines, and those of the callbacks that its calls' outcomes ran
@@ -32,11 +33,16 @@ record WaitingTask(
    * oldest. Other tasks may be idle by design, so they count only if there is no evidence.
    */
   static Optional<WaitingTask> find(
-      Recording recording, RunIndex run, Set<Place> namedLines, Optional<Turn> lastEvidence) {
+      Recording recording,
+      RunIndex run,
+      Set<Place> namedLines,
+      Optional<Turn> lastEvidence,
+      PaxosLayer hidden) {
     Set<Integer> evidenceTasks = new HashSet<>();
     lastEvidence.ifPresent(turn -> turn.lines.forEach(line -> evidenceTasks.add(line.task())));
     return recording.waitIntervals().stream()
         .filter(WaitInterval::isOpen)
+        .filter(open -> !open.wait.stack().stream().allMatch(hidden::contains))
         .filter(open ->
             waitsAt(open, namedLines)
                 || open.isHandler
@@ -46,8 +52,51 @@ record WaitingTask(
             Comparator.comparing((WaitInterval open) -> !waitsAt(open, namedLines))
                 .thenComparing(open -> !open.isHandler)
                 .thenComparingInt(open -> open.task))
-        .map(open -> withLines(open, recording, run))
-        .filter(task -> !task.ownLines().isEmpty());
+        .map(open -> withLines(open, recording, run));
+  }
+
+  /** The last handler of the evidence that waited at a line which the report names, and ended. */
+  static Optional<WaitingTask> findEndedHandler(
+      Recording recording, Set<Place> namedLines, List<Turn> evidence) {
+    Set<Integer> tasks = new HashSet<>();
+    evidence.forEach(turn -> turn.lines.forEach(line -> tasks.add(line.task())));
+    List<WaitInterval> waits = recording.waitIntervals();
+    waits.stream().filter(WaitInterval::isOpen).forEach(open -> tasks.remove(open.task));
+    return waits.reversed().stream()
+        .filter(
+            ended -> ended.isHandler && tasks.contains(ended.task) && waitsAt(ended, namedLines))
+        .findFirst()
+        .map(ended -> withAllLines(ended, recording));
+  }
+
+  private static WaitingTask withAllLines(WaitInterval last, Recording recording) {
+    boolean repeats =
+        recording.waitIntervals().stream()
+            .anyMatch(other ->
+                other != last
+                    && other.task == last.task
+                    && other.wait.stack().equals(last.wait.stack()));
+    List<RecordedLine> lines =
+        recording.turns().stream()
+            .flatMap(turn -> turn.lines.stream())
+            .filter(line -> !line.inPoll() && line.task() == last.task)
+            .toList();
+    return new WaitingTask(last, repeats, lines, List.of());
+  }
+
+  /** The same without the lines of a layer. */
+  WaitingTask above(PaxosLayer hidden) {
+    return new WaitingTask(waiting, repeats, hidden.linesAbove(lines), ignoredOutcomes);
+  }
+
+  /** The depth of the call stack at the wait. */
+  int depth() {
+    Place waitsAt = waiting.wait.stack().getFirst();
+    return lines.reversed().stream()
+        .filter(line -> line.place().equals(waitsAt))
+        .mapToInt(RecordedLine::depth)
+        .findFirst()
+        .orElse(0);
   }
 
   private static boolean waitsAt(WaitInterval interval, Set<Place> lines) {
