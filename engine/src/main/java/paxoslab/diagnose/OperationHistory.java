@@ -73,19 +73,30 @@ final class OperationHistory {
         words.index.header.lab().isEmpty() && StoreChecks.hasClients(words.index.header);
     this.store = isPaxosStore ? StoreOperationIndex.of(words.index.header, past) : null;
     this.operations = store == null ? ClientLog.operationsIn(past) : store.operations();
-    this.involved =
-        operations.stream()
-            .filter(operation -> evidence.stream().anyMatch(event -> belongs(event, operation)))
-            .sorted(
-                Comparator.comparing(this::isRepeatedWrite)
-                    .thenComparing(this::showsViolation)
-                    .thenComparing(
-                        operation -> store != null && !StoreOperations.isRead(operation)))
-            .toList();
+    // A test's assertion cites no events, and most likely is about the last results.
+    boolean isAssertion = finding.kind() == Finding.Kind.EXPECTATION && evidence.isEmpty();
+    this.involved = isPaxosStore && isAssertion ? lastOperations() : citedOperations();
     this.logSection =
         store == null
             ? null
             : new StoreLogSection(finding, evidence, involved, store, words.index, past.size());
+  }
+
+  private List<ClientOperation> citedOperations() {
+    return operations.stream()
+        .filter(operation -> evidence.stream().anyMatch(event -> belongs(event, operation)))
+        .sorted(
+            Comparator.comparing(this::isRepeatedWrite)
+                .thenComparing(this::showsViolation)
+                .thenComparing(operation -> store != null && !StoreOperations.isRead(operation)))
+        .toList();
+  }
+
+  private List<ClientOperation> lastOperations() {
+    return operations.stream()
+        .sorted(Comparator.comparingInt(operation -> operation.call().id()))
+        .skip(Math.max(0, operations.size() - MAX_OPERATIONS))
+        .toList();
   }
 
   private boolean isRepeatedWrite(ClientOperation operation) {

@@ -73,6 +73,9 @@ final class StoreLogSection {
   private List<Integer> shownServers(Set<Block.Cut> cuts) {
     Set<Integer> servers = new TreeSet<>(List.of(finding.peer()));
     evidence.forEach(event -> servers.add(event.peer()));
+    if (evidence.isEmpty()) {
+      involved.forEach(operation -> operation.sends().forEach(send -> servers.add(send.to())));
+    }
     servers.removeIf(node -> node < 0 || node >= index.servers());
     if (cuts.contains(Block.Cut.OTHER_SERVERS_LOGS) && servers.contains(finding.peer())) {
       return List.of(finding.peer());
