@@ -20,12 +20,15 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 import org.opentest4j.AssertionFailedError;
+import paxoslab.bundle.TestSources;
 import paxoslab.cli.MavenOutput.Section;
 import paxoslab.config.ProjectRoot;
 import paxoslab.junit.LessonInvocation;
 import paxoslab.junit.Peers;
 import paxoslab.junit.Service;
 import paxoslab.runner.LessonMethod;
+import paxoslab.runner.StudentTests;
+import paxoslab.runner.jupiter.LessonFilter;
 import paxoslab.solution.SolutionCompiler;
 import paxoslab.util.LineWrap;
 
@@ -68,6 +71,11 @@ public final class OwnTestsReport implements TestExecutionListener {
 
   private boolean hasRunTest;
 
+  /**
+   * True if {@link CourseLessons} chose the simulated tests, which leaves out unedited examples.
+   */
+  private boolean skipsExamples;
+
   /** Why JUnit skipped the first test that only its lab can run. */
   private @Nullable String skipReason;
 
@@ -105,6 +113,10 @@ public final class OwnTestsReport implements TestExecutionListener {
       return;
     }
     hasRunTest |= test.isTest();
+    skipsExamples |=
+        source instanceof MethodSource method
+            && isOwnTestsOfCourse(method)
+            && LessonFilter.selectedNames().isEmpty();
     if (result.getStatus() == TestExecutionResult.Status.FAILED) {
       Uncheck.run(() -> MavenVerdict.recordFailure(root));
     }
@@ -166,7 +178,7 @@ public final class OwnTestsReport implements TestExecutionListener {
   private void recordSimulatedTest(
       TestIdentifier test, MethodSource method, @Nullable Throwable failure) {
     boolean isRunByCourse = method.getJavaClass() == CourseLessons.class;
-    if (isRunByCourse && test.isTest() && method.getMethodName().equals(CourseLessons.OWN_TESTS)) {
+    if (test.isTest() && isOwnTestsOfCourse(method)) {
       if (failure == null) {
         passed++;
       } else {
@@ -178,6 +190,11 @@ public final class OwnTestsReport implements TestExecutionListener {
       passed += failure == null ? 1 : 0;
       explainedFailures += failure == null ? 0 : 1;
     }
+  }
+
+  private static boolean isOwnTestsOfCourse(MethodSource method) {
+    return method.getJavaClass() == CourseLessons.class
+        && method.getMethodName().equals(CourseLessons.OWN_TESTS);
   }
 
   private boolean isGraded(LessonMethod test) {
@@ -253,6 +270,7 @@ public final class OwnTestsReport implements TestExecutionListener {
     }
     skipReason = null;
     hasRunTest = false;
+    skipsExamples = false;
     failures.clear();
     errors.clear();
     passed = 0;
@@ -262,10 +280,12 @@ public final class OwnTestsReport implements TestExecutionListener {
   /** The screen ends with one total: that of the grade, unless only these tests fail. */
   private void reportOwnTests() {
     int failed = failures.size() + explainedFailures;
-    String total = "\nYour own tests (no points): %d passed, %d failed\n".formatted(passed, failed);
+
     if (failed == 0) {
       if (passed > 0) {
-        add(Section.OWN_TESTS, MavenOutput.hasGrade(root) ? "\nYour own tests pass.\n" : total);
+        add(
+            Section.OWN_TESTS,
+            MavenOutput.hasGrade(root) ? "\nYour own tests pass.\n" : total(failed));
       }
     } else if (MavenOutput.hasText(root, Section.GRADE)) {
       if (failures.size() > MAX_BELOW_GRADE) {
@@ -278,8 +298,19 @@ public final class OwnTestsReport implements TestExecutionListener {
       }
     } else {
       String list = listFailures(0, MAX_LISTED_FAILURES, SUREFIRE_REPORTS);
-      add(Section.OWN_FAILURES, (list.isEmpty() ? "" : "\n" + list) + total);
+      add(Section.OWN_FAILURES, (list.isEmpty() ? "" : "\n" + list) + total(failed));
     }
+  }
+
+  /** The count, after the tests that it omits. */
+  private String total(int failed) {
+    String total = "\nYour own tests (no points): %d passed, %d failed\n".formatted(passed, failed);
+    List<String> examples =
+        skipsExamples
+            ? StudentTests.in(root).namesOfFiles(Uncheck.apply(TestSources::untouchedFiles, root))
+            : List.of();
+    String omitted = "Examples that don't run until you edit them: " + String.join(", ", examples);
+    return examples.isEmpty() ? total : "\n" + LineWrap.hangingIndent(2, omitted) + total;
   }
 
   private void add(Section section, String text) {

@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.apache.commons.codec.digest.DigestUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,8 +28,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
+import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.testkit.engine.EngineTestKit;
@@ -52,6 +55,7 @@ import paxoslab.runner.StudentTests;
 import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Header;
 import paxoslab.trace.Trace;
+import paxoslab.util.files.WholeFile;
 
 /** Lessons as JUnit tests: the engine is given properties, as Maven gives them. */
 @Isolated("replaces System.out and system properties")
@@ -485,5 +489,40 @@ class MavenReportTest {
         .flatMap(e -> e.getPayload(TestExecutionResult.class))
         .flatMap(TestExecutionResult::getThrowable)
         .orElseThrow();
+  }
+
+  static class WrongMax {
+    @Test
+    void expectsSeven(@Peers(3) Cluster cluster) {
+      Assertions.assertEquals(7, cluster.peer(0).max());
+    }
+  }
+
+  @Test
+  void anOwnTestsMessageNamesItsLineOnceAndTheFaults() throws IOException {
+    assertThat(message(play(WrongMax.class, QuietPeer.sources())))
+        .containsOnlyOnce("MavenReportTest.java:")
+        .containsOnlyOnce("[")
+        .endsWith("none.");
+  }
+
+  @Test
+  void theCountOfOwnTestsNamesTheExampleThatDidNotRun() throws IOException {
+    String path = StudentTests.FOLDER + "/ExampleTest.java";
+    String example = "class ExampleTest { void decides(@Peers(3) Cluster cluster) {} }";
+    WholeFile.write(root.resolve(path), example);
+    Files.writeString(root.resolve(".lab-files"), DigestUtils.sha256Hex(example) + " " + path);
+
+    LauncherFactory.create(
+            LauncherConfig.builder().enableTestExecutionListenerAutoRegistration(false).build())
+        .execute(
+            LauncherDiscoveryRequestBuilder.request()
+                .selectors(
+                    DiscoverySelectors.selectMethod(CourseLessons.class, CourseLessons.OWN_TESTS),
+                    selectClass(OwnTestsReportTest.Students.class))
+                .build(),
+            new OwnTestsReport(root, System.out, true));
+
+    assertThat(printed()).containsSubsequence("ExampleTest", "2 passed, 1 failed");
   }
 }

@@ -1,6 +1,7 @@
 package paxoslab.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -11,11 +12,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import paxoslab.bundle.StubCheck;
 import paxoslab.cli.common.CourseFile;
 import paxoslab.cli.common.ExitStatus;
 import paxoslab.cli.common.Lab;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.GoodPeer;
+import paxoslab.net.CorrectStore;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.OwnLessons;
 import paxoslab.runner.StudentTests;
@@ -109,7 +112,7 @@ class StudentTestsTest {
   @Test
   void aClassOfUnitTestsIsLeftToMaven() {
     assertThat(lab.run("test", "--only", "DraftTest")).isEqualTo(ExitStatus.CANNOT_RUN);
-    assertThat(lab.err()).contains("-Dtest=DraftTest");
+    assertThat(lab.err()).contains("-Dtest=DraftTest").hasSizeLessThan(80);
   }
 
   @Test
@@ -150,5 +153,60 @@ class StudentTestsTest {
     assertThat(lab.run("replay", "AdderTest.adds", "--solution", "reference"))
         .as(lab.err())
         .isZero();
+  }
+
+  private void writeStoreTest() throws IOException {
+    writeTest(
+        "ReadTest",
+        """
+        package paxoslab.student;
+        import paxoslab.junit.*;
+        class ReadTest {
+          @org.junit.jupiter.api.Test
+          void reads(@Servers(value = 3, clients = 2) Store store) {
+            store.client(0).put("k", "a");
+            store.await();
+            var read = store.client(1).get("k");
+            store.await();
+            org.junit.jupiter.api.Assertions.assertEquals("b", read.value());
+          }
+        }
+        """);
+  }
+
+  @Test
+  void aFailedAssertionOnAStoreHasTheHistoryAndTheLog() throws IOException {
+    writeStoreTest();
+
+    Path store = CorrectStore.in(root.resolve("store"));
+
+    assertThat(
+            lab.run("test", "--only", "ReadTest", "--seeds", "1", "--solution", store.toString()))
+        .as(lab.err())
+        .isEqualTo(ExitStatus.FAILED);
+
+    assertThat(lab.out())
+        .containsPattern("History +c0's put")
+        .containsPattern("History +c1's get")
+        .containsPattern("Log +s\\d knows");
+  }
+
+  @Test
+  void aTestThatReachesAStubBlamesTheStub() throws IOException {
+    writeStoreTest();
+    FileUtils.copyDirectory(
+        ProjectRoot.ofProcess().resolve(SolutionFinder.SKELETON_SOURCES).toFile(),
+        root.resolve(SolutionFinder.SKELETON_SOURCES).toFile());
+    lab.solution(SolutionFinder.SKELETON_SOURCES, Map.of("PaxosPeer.java", GoodPeer.source()));
+
+    assumeTrue(
+        StubCheck.isStub(
+            Files.readString(
+                root.resolve(SolutionFinder.SKELETON_SOURCES + "/KvStoreClient.java"))),
+        "a student has edited the stub");
+
+    lab.run("test", "--only", "ReadTest", "--seeds", "1");
+
+    assertThat(lab.out()).containsPattern("FAIL +ReadTest.reads .*stub");
   }
 }

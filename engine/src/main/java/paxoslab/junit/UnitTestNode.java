@@ -19,6 +19,7 @@ import paxoslab.host.NodeList;
 import paxoslab.host.Stage;
 import paxoslab.host.Stimulus;
 import paxoslab.host.local.UnitTestHost;
+import paxoslab.rules.HostRules;
 import paxoslab.sim.DiskImage;
 import paxoslab.solution.Solution;
 import paxoslab.trace.Header;
@@ -223,13 +224,17 @@ final class UnitTestNode implements Conductor, AutoCloseable {
         case Effect.DiskWrite write ->
             disk.write(new DiskImage.Write(TraceEvent.NONE, write.name(), write.value()));
         case Effect.DiskSync sync -> scheduleSync(sync);
-        case Effect.Fault fault ->
-            failure =
-                fault.text()
-                    + (fault.where() == null ? "" : " (" + fault.where().withoutMethod() + ")");
+        case Effect.Fault fault -> failure = describe(fault);
         default -> {} // Output has been printed, and the rest answers the simulator's questions.
       }
     }
+  }
+
+  private static String describe(Effect.Fault fault) {
+    // The text for a stub's method has its line already.
+    return fault.where() == null || fault.rule().equals(HostRules.NOT_IMPLEMENTED)
+        ? fault.text()
+        : "%s (%s)".formatted(fault.text(), fault.where().withoutMethod());
   }
 
   private void scheduleSync(Effect.DiskSync sync) {

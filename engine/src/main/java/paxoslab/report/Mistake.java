@@ -187,16 +187,23 @@ record Mistake(
 
   /** The line that the student's own test had reached, and the faults that it had left in force. */
   Optional<String> ownTest() {
+    return ownTestAfter("");
+  }
+
+  /** As {@link #ownTest}, but without the line if the preceding text has named it. */
+  Optional<String> ownTestAfter(String preceding) {
     if (!isOwn(first) || isBrief()) {
       return Optional.empty();
     }
-    String text = "Your test at %s:%d failed. Faults in force: %s.";
+    String faults = "Faults in force: %s.".formatted(RunFaults.describeActive(run.trace()));
     return run.stack()
         .testFrames(first.lesson().method())
         .findFirst()
-        .map(at ->
-            text.formatted(
-                at.getFileName(), at.getLineNumber(), RunFaults.describeActive(run.trace())));
+        .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+        .map(line ->
+            preceding.contains("(" + line + ")")
+                ? faults
+                : "Your test at %s failed. %s".formatted(line, faults));
   }
 
   private static boolean isOwn(LessonResult result) {

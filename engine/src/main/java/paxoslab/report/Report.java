@@ -14,6 +14,7 @@ import paxoslab.diagnose.Hints;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Sentence;
 import paxoslab.trace.TraceEvent;
 import paxoslab.util.LineWrap;
 import paxoslab.util.Phrases;
@@ -434,9 +435,13 @@ public record Report(
   public String reason(LessonResult result) {
     Mistake mistake = Mistake.of(result);
     Finding finding = mistake.finding();
-    return CodeLines.appendLocation(
-            hints.redact(finding), mistake.isSymptom() ? null : finding.line(), hints)
-        + mistake.ownTest().map(note -> " [" + note + "]").orElse("");
+    String reason =
+        CodeLines.appendLocation(
+            hints.redact(finding), mistake.isSymptom() ? null : finding.line(), hints);
+    return mistake
+        .ownTestAfter(reason)
+        .map(note -> new Sentence(reason).withFullStop() + " " + note)
+        .orElse(reason);
   }
 
   private void topic(
@@ -469,7 +474,7 @@ public record Report(
     for (int i = 0; i < mistakes.size(); i++) {
       if (mistakes.get(i).lessons().contains(result)) {
         return mistakes.get(i).isUnwritten()
-            ? "not written"
+            ? "hits a stub"
             : mistakes.size() == 1 ? "" : "problem " + (i + 1);
       }
     }

@@ -71,6 +71,15 @@ public final class StudentTests {
     return new StudentTests(root, rest);
   }
 
+  /** The names of those files with simulated tests that match, without ".java". */
+  public List<String> namesOfFiles(Predicate<Path> matches) {
+    return filesWithTests().stream()
+        .filter(matches)
+        .map(file -> file.getFileName().toString().replaceFirst("\\.java$", ""))
+        .sorted()
+        .toList();
+  }
+
   /** The file that declares a class, if that file has simulated tests. */
   public Optional<Path> fileOf(Class<?> type) {
     String topLevel = type.getNestHost().getName();

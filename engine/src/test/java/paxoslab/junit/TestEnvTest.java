@@ -87,4 +87,10 @@ class TestEnvTest {
   void errorFailsOnlyItsTestAndIsNamed(String test, String named) {
     assertThat(RESULTS.get(test).getThrowable().orElseThrow()).hasMessageContaining(named);
   }
+
+  @Test
+  void stubIsNamedWithItsLineOnce() {
+    assertThat(RESULTS.get("failsInAStub").getThrowable().orElseThrow().getMessage())
+        .containsOnlyOnce("Worker.java:");
+  }
 }

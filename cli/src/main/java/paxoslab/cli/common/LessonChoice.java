@@ -94,8 +94,7 @@ public final class LessonChoice {
     String className = word.strip().split("[.#]", 2)[0];
     if (studentTests.hasClass(className)) {
       return new UserError(
-          "%s is no simulated test; run unit tests with mvn test -Dtest=%s"
-              .formatted(word.strip(), className));
+          "%s isn't simulated; use mvn test -Dtest=%s".formatted(word.strip(), className));
     }
     return none(OwnLessons.merge(known, studentTests.load()), asShown(word));
   }

@@ -6,8 +6,10 @@ import java.util.TimerTask;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.report.GradingListener;
+import paxoslab.rules.Rules;
 import paxoslab.runner.LessonMethod;
 import paxoslab.trace.Finding;
+import paxoslab.util.LineWrap;
 
 /**
  * One line on a terminal with the progress of a long command; it disappears when the command ends.
@@ -66,7 +68,10 @@ public final class Progress implements GradingListener, AutoCloseable {
 
   /** The line that reports a failure before the search for its explanation begins. */
   public static String verdict(String subject, Finding violation) {
-    return "%s fails (%s). Looking for an explanation.\n\n".formatted(subject, violation.ruleId());
+    // A test's own assertion is no rule that the student could look up.
+    String rule = violation.violates(Rules.LESSON) ? "" : " (" + violation.ruleId() + ")";
+    String text = "%s fails%s. Looking for an explanation.".formatted(subject, rule);
+    return LineWrap.hangingIndent(0, text) + "\n\n";
   }
 
   /** Prints the {@link #verdict} of a search, also if there is no terminal. */

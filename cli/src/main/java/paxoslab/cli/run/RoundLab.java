@@ -14,6 +14,7 @@ import paxoslab.report.Grading;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonResult;
 import paxoslab.store.Assignment;
+import paxoslab.util.LineWrap;
 
 /** Chooses the lab of one round of {@code ./lab test}, and records what ran for the next choice. */
 final class RoundLab {
@@ -24,6 +25,9 @@ final class RoundLab {
     /** For other code, and for a program that reads the results and expects a fixed lab. */
     FIXED
   }
+
+  /** The room for a notice behind the command's name. */
+  private static final int NOTICE_WIDTH = LineWrap.WIDTH - "lab test: ".length();
 
   private final TestSelection selection;
   private final String solution;
@@ -74,14 +78,15 @@ final class RoundLab {
     }
     String reason =
         switch (choice.reason()) {
-          case CHANGED -> "whose files you have changed";
+          case CHANGED -> "which you have changed";
           case TESTED_LAST -> "which you tested last";
           case LATEST -> "the latest that you have begun";
           case FIRST -> "the first of your course";
         };
-    return Optional.of(
-        "this is %s, %s; %s selects another"
-            .formatted(choice.lab().label(), reason, syntax.lab("NAME")));
+    String chosen = "this is %s, %s;".formatted(choice.lab().label(), reason);
+    String remedy = syntax.lab("NAME") + " selects another";
+    boolean fits = chosen.length() + remedy.length() < NOTICE_WIDTH;
+    return Optional.of(chosen + (fits ? " " : "\n  ") + remedy);
   }
 
   private DefaultLab defaultLab() throws IOException {

@@ -316,4 +316,15 @@ class StudentLoopTest {
 
     assertThat(lab.out()).contains("PaxosPeer.java:").doesNotContain("record Box", "java:0");
   }
+
+  @Test
+  void theNoticeOfTheChosenLabFitsTheScreen() throws IOException {
+    write("{ if (seq == 0) throw new IllegalStateException();", true);
+    course("\"labs\": [\"A\", \"B\"]");
+
+    run("test --fail-fast");
+
+    assertThat(lab.err()).contains("--lab NAME");
+    assertThat(lab.err().lines()).allMatch(line -> line.length() <= 80);
+  }
 }
