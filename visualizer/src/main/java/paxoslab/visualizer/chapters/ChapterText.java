@@ -3,9 +3,12 @@ package paxoslab.visualizer.chapters;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.chapters.ProgressClauses.Clause;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
+import paxoslab.visualizer.playback.state.TimelineOperation;
+import paxoslab.wire.Value;
 
 /**
  * What a chapter's slide says.
@@ -37,18 +40,21 @@ public record ChapterText(String sentence, List<String> remainder) {
       progress = Optional.of(wait + takeMain(remainder, wait.isEmpty() ? room : 0));
     }
     String sentence = faults.surround(progress);
+    boolean fails = run.trace().failure().isPresent() && chapter.span().last() == run.size() - 1;
     List<String> rest = new ArrayList<>(remainder.stream().map(Clause::text).toList());
 
     // Where no fault lasts, those of single messages are what the nodes are up against.
     String messages = MessageFaults.in(chapter.span(), run).describe().orElse(null);
     if (messages != null
         && !faults.exist()
+        && !fails
         && sentence.length() + messages.length() <= MAX_LENGTH) {
-      sentence += (advances ? ", despite " : ", with ") + messages;
+      sentence += "; " + messages;
     } else if (messages != null) {
       rest.add(messages);
     }
-    return new ChapterText(Wording.asHeadline(sentence), List.copyOf(rest));
+    return new ChapterText(
+        Wording.asHeadline(sentence + (fails ? "; the test fails" : "")), List.copyOf(rest));
   }
 
   /** Removes the most important clause, and a second if that is news too, and joins them. */
@@ -71,5 +77,14 @@ public record ChapterText(String sentence, List<String> remainder) {
     return change instanceof StateChange.Preempted
         || change instanceof StateChange.Forgotten
         || change instanceof StateChange.Compacted;
+  }
+
+  /** A completed operation. A sharded service's numbers would mean nothing without its handout. */
+  public static String labelOf(TimelineOperation operation, Timeline run) {
+    boolean returnsText =
+        ((TraceEvent.Return) run.event(operation.result())).value() instanceof Value.Text;
+    return run.hasGroups() && !returnsText
+        ? operation.text(Wording.LABEL_VALUE)
+        : operation.textWithResult(run);
   }
 }

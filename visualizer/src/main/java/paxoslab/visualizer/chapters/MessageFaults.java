@@ -58,18 +58,19 @@ record MessageFaults(int lost, int duplicated, int late) {
         && arrivingAt(arrival, run).anyMatch(request -> request.copy() || isLate(request, run));
   }
 
-  /** Such as {@code 6 lost and 2 late messages}; empty if there are none. */
+  /** Such as {@code 6 messages are lost and 2 late}; empty if there are none. */
   Optional<String> describe() {
     List<String> counts = new ArrayList<>();
     addCount(counts, lost, "lost");
     addCount(counts, duplicated, "duplicated");
     addCount(counts, late, "late");
-    String noun = lost + duplicated + late == 1 ? " message" : " messages";
-    return counts.isEmpty() ? Optional.empty() : Optional.of(Phrases.joinWithAnd(counts) + noun);
+    return counts.isEmpty() ? Optional.empty() : Optional.of(Phrases.joinWithAnd(counts));
   }
 
   private static void addCount(List<String> counts, int count, String adjective) {
-    if (count > 0) {
+    if (count > 0 && counts.isEmpty()) {
+      counts.add(Phrases.count(count, "message") + (count == 1 ? " is " : " are ") + adjective);
+    } else if (count > 0) {
       counts.add(String.format(Locale.ROOT, "%,d %s", count, adjective));
     }
   }

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.chapters;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -10,7 +11,6 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.trace.Header;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -169,9 +169,7 @@ final class ProgressClauses {
       return Phrases.count(changes.size(), "operation") + " complete";
     }
     TimelineOperation only = changes.getFirst().operation();
-    // A sharded service's own operations return numbers that mean nothing without its handout.
-    String operation = run.hasGroups() ? only.text(Wording.LABEL_VALUE) : only.textWithResult(run);
-    return run.laneName(only.client()) + " completes " + operation;
+    return run.laneName(only.client()) + " completes " + ChapterText.labelOf(only, run);
   }
 
   private String preemptions(List<StateChange.Preempted> changes) {
@@ -180,14 +178,19 @@ final class ProgressClauses {
         changes.stream().allMatch(change -> change.instance() == first.instance())
             ? Protocol.of(run).logTerms().orElseThrow().positionSuffix(first.instance())
             : "";
-    boolean hasOneRival = changes.stream().allMatch(change -> change.rival() == first.rival());
-    if (hasOneRival) {
-      return run.laneName(first.rival())
-          + " preempts "
-          + NodeNames.of(changes.stream().map(StateChange.Preempted::proposer).toList(), run)
+    List<Integer> rivals = changes.stream().map(StateChange.Preempted::rival).toList();
+    List<Integer> losers = changes.stream().map(StateChange.Preempted::proposer).toList();
+    if (Collections.disjoint(rivals, losers)) {
+      return subject(rivals.stream(), "preempts", "preempt")
+          + " "
+          + NodeNames.of(losers, run)
           + where;
     }
-    return "rivals preempt " + Phrases.count(changes.size(), "ballot") + where;
+    return "%s compete%s, and %s are preempted"
+        .formatted(
+            NodeNames.of(Stream.concat(rivals.stream(), losers.stream()).toList(), run),
+            where,
+            Phrases.count(changes.size(), "ballot"));
   }
 
   private String forgetting(List<StateChange.Forgotten> changes) {

@@ -37,7 +37,11 @@ final class WaitingClauses {
         chapter.changes(StateChange.Completed.class).stream()
             .allMatch(change -> change.event() > elected);
     return isIdleBefore && leaders(first).isEmpty() && clientsRetry(new EventSpan(first, elected))
-        ? Optional.of(noLeader(first) + ", so the clients retry")
+        ? Optional.of(
+            noLeader(first)
+                + (waitingClients(elected).size() == 1
+                    ? ", so a client retries"
+                    : ", so the clients retry"))
         : Optional.empty();
   }
 

@@ -4,7 +4,7 @@
  *
  * <p>Imports {@code check.ballots}, {@code topology}, {@code trace}, {@code visualizer.playback},
  * {@code visualizer.playback.ballots}, {@code visualizer.playback.protocol}, {@code
- * visualizer.playback.state}.
+ * visualizer.playback.state}, {@code wire}.
  *
  * <pre>{@code
  * List<Chapter> chapters = RunChapters.of(timeline).all();

@@ -20,6 +20,7 @@ import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Operations;
 
 /**
  * Draws a chapter's slide: the servers on a ring at the chapter's end, with their partition, the
@@ -125,7 +126,7 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
 
   private NodeState server(int lane) {
     NodeState node = Protocol.of(run).node(last(), lane, instance());
-    String role = Protocol.of(run).drawsVoteBoxes() || tellsRole(node) ? node.role() : "";
+    String role = tellsRole(node) ? node.role() : "";
     String caption =
         conditionOf(lane)
             .map(condition -> node.leads() ? role + ", but " + condition : condition)
@@ -134,9 +135,12 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
         node.state(), caption, node.epoch(), node.leads(), node.down(), node.log());
   }
 
-  /** Under a log, a follower's last vote or proposal says nothing about the chapter. */
+  /** Where values are chosen, a server's latest vote or proposal says nothing about the chapter. */
   private boolean tellsRole(NodeState node) {
-    return node.leads() || Protocol.of(run).logTerms().isEmpty();
+    Protocol protocol = Protocol.of(run);
+    return protocol.drawsVoteBoxes()
+        ? !hasManyInstances() || chapter.changes(StateChange.Chosen.class).isEmpty()
+        : node.leads() || protocol.logTerms().isEmpty();
   }
 
   /** What the ring's shapes don't show of a server, or hardly. */
@@ -169,7 +173,10 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
                   panel.y() + tableHeight + MARGIN,
                   panel.width(),
                   panel.height() - tableHeight - MARGIN));
-    } else if (Protocol.of(run).logTerms().isEmpty() || Protocol.of(run).longestLog() == 0) {
+    } else if (Protocol.of(run).logTerms().isEmpty()
+        || (Protocol.of(run).longestLog() == 0
+            && !Operations.of(run).all().isEmpty()
+            && majority.isEmpty())) {
       new OperationList(run, chapter, pen).draw(panel);
     } else {
       double logsHeight = RingLogs.height(run.peerLanes().size(), MAX_ROW_HEIGHT);
@@ -187,7 +194,7 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
           .draw(
               new Box(panel.x(), top, panel.width(), panel.bottom() - top),
               MAX_ROW_HEIGHT,
-              Protocol.of(run).longestLog());
+              Math.max(1, Protocol.of(run).longestLog()));
     }
   }
 

@@ -2,6 +2,7 @@ package paxoslab.visualizer.cluster;
 
 import java.util.List;
 import paxoslab.visualizer.chapters.Chapter;
+import paxoslab.visualizer.chapters.ChapterText;
 import paxoslab.visualizer.chapters.StateChange;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -25,7 +26,8 @@ record OperationList(Timeline run, Chapter chapter, Pen pen) {
       at = at.plus(0, LINE_HEIGHT);
       TimelineOperation operation = change.operation();
       pen.text(run.laneName(operation.client()), at, FONT, pen.theme.second(), Pen.LEFT);
-      String text = pen.fit(operation.textWithResult(run), FONT, area.width() - NAME_COLUMN_WIDTH);
+      String text =
+          pen.fit(ChapterText.labelOf(operation, run), FONT, area.width() - NAME_COLUMN_WIDTH);
       pen.text(text, at.plus(NAME_COLUMN_WIDTH, 0), FONT, pen.theme.text(), Pen.LEFT);
     }
   }

@@ -227,10 +227,6 @@ final class RingLogs {
       pen.fill(Box.around(at, 16, 14), /* cornerRadius= */ 3, decidedColour);
       at = drawLegendText(at, vocabulary.finalLabel());
     }
-    if (cells.drawnSymbols().contains(LogCells.Symbol.FORGOTTEN)) {
-      pen.fill(Box.around(at, 16, 14), /* cornerRadius= */ 3, pen.theme.panel());
-      at = drawLegendText(at, "forgotten");
-    }
     if (cells.drawnSymbols().contains(LogCells.Symbol.BARE_EPOCH)) {
       drawLegendText(at.plus(-20, 0), "number: " + vocabulary.epochName());
     }

@@ -111,6 +111,7 @@ public final class RunOverview {
     }
     return "The whole run: "
         + String.join(", ", facts)
+        + (run.trace().failure().isPresent() ? "; the test fails" : "")
         + run.trace().played().map(note -> ". " + note).orElse("");
   }
 

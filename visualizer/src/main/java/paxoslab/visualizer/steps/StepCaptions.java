@@ -252,7 +252,7 @@ record StepCaptions(Timeline run) {
   }
 
   static String tallySuffix(int votes, int lane, Timeline run) {
-    return " (with its own vote: " + VoteTally.describe(votes, lane, run) + ")";
+    return " (counting its own vote: " + VoteTally.describe(votes, lane, run) + ")";
   }
 
   private String describeArrival(Arrow request) {

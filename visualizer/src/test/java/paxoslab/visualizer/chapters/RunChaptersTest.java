@@ -96,7 +96,9 @@ class RunChaptersTest {
             .filter(
                 event -> event instanceof TraceEvent.Drop drop && drop.why() == TraceEvent.Why.LOSS)
             .count();
-    assertThat(said.contains(losses + " lost")).as(said).isEqualTo(losses > 0);
+    assertThat(said.matches(".*\\b" + losses + " messages? (is|are) lost.*"))
+        .as(said)
+        .isEqualTo(losses > 0);
   }
 
   private static void checkCrashes(String said, List<TraceEvent> events, boolean beginsWithCrash) {

@@ -154,6 +154,15 @@ abstract sealed class PaxosProtocol extends Protocol permits PeersProtocol, Stor
     if (done < 0 || run.hasClients()) {
       return "";
     }
+    // A peer may have lost its done number in a crash.
+    Optional<TraceEvent> last =
+        run.last(
+            index,
+            lane,
+            event -> event instanceof TraceEvent.Done || event instanceof TraceEvent.Kill);
+    if (last.filter(TraceEvent.Kill.class::isInstance).isPresent()) {
+      return "";
+    }
     return "done " + done + (min < 0 ? "" : ", min " + min);
   }
 
