@@ -29,7 +29,10 @@ public record ChapterText(String sentence, List<String> remainder) {
     Optional<String> progress =
         advances
             ? Optional.empty()
-            : clauses.lateLearning().or(() -> waiting.atEnd(remainder.isEmpty()));
+            : clauses
+                .answersToScript()
+                .or(clauses::lateLearning)
+                .or(() -> waiting.atEnd(remainder.isEmpty()));
     if (progress.isEmpty() && !remainder.isEmpty()) {
       String wait =
           chapter.changes(StateChange.OfFault.class).isEmpty()

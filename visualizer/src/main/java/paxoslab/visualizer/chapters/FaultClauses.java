@@ -82,13 +82,11 @@ final class FaultClauses {
     if (repeats(begun) || repeats(ended)) {
       return List.of();
     }
-    ended.removeIf(
-        fault -> isReplaced(fault, begun) || isMoot(fault, changes.getFirst().event() - 1));
-    begun.removeIf(fault -> !ended.contains(fault) && isMoot(fault, changes.getLast().event()));
-
+    ended.removeIf(fault -> isReplaced(fault, begun));
     List<InjectedFault> brief = ended.stream().filter(begun::contains).toList();
-    ended.removeAll(brief);
-    begun.removeAll(brief);
+    ended.removeIf(fault -> brief.contains(fault) || isMoot(fault, changes.getFirst().event() - 1));
+    begun.removeIf(fault -> brief.contains(fault) || isMoot(fault, changes.getLast().event()));
+
     List<String> clauses = new ArrayList<>(tell(FaultKind.Stage.ENDS, ended));
     clauses.addAll(tell(FaultKind.Stage.BEGINS, begun));
     clauses.addAll(tell(FaultKind.Stage.BEGINS_AND_ENDS, brief));

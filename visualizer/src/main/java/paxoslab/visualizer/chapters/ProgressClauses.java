@@ -11,6 +11,7 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.trace.Header;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -153,6 +154,30 @@ final class ProgressClauses {
     String learned =
         learners * instances.size() == events.size() ? positions(instances) : "earlier decisions";
     return Optional.of(subject(events.stream().map(run::lane), "learns", "learn") + " " + learned);
+  }
+
+  /** A clause on how the real acceptors answer the proposers that the test acts as. */
+  Optional<String> answersToScript() {
+    List<Vote> votes =
+        IntStream.rangeClosed(chapter.span().first(), chapter.span().last())
+            .mapToObj(Votes.of(run)::at)
+            .filter(vote ->
+                vote != null
+                    && run.isScripted(vote.index(), vote.proposer())
+                    && !run.isScripted(vote.index(), vote.acceptor()))
+            .toList();
+    if (votes.isEmpty()) {
+      return Optional.empty();
+    }
+    long rejected = votes.stream().filter(vote -> !vote.granted()).count();
+    return Optional.of(
+        "%s %d of the test's %s"
+            .formatted(
+                rejected == 0
+                    ? subject(votes.stream().map(Vote::acceptor), "grants", "grant")
+                    : subject(votes.stream().map(Vote::acceptor), "rejects", "reject"),
+                rejected == 0 ? votes.size() : rejected,
+                Phrases.count(votes.size(), "request")));
   }
 
   private String overwrites(List<StateChange.Overwritten> changes) {

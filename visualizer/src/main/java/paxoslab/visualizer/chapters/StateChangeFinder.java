@@ -146,8 +146,9 @@ final class StateChangeFinder {
   private void addPreemptions() {
     for (Campaigns.Preemption preemption : Campaigns.of(run).preemptions()) {
       Campaign loser = preemption.loser();
-      // Once a value is chosen, the proposers only find that out.
-      if (preemption.index() < chosenAt.getOrDefault(loser.instance(), run.size())) {
+      // Once a value is chosen, the proposers only find that out. A scripted one has no aim.
+      if (preemption.index() < chosenAt.getOrDefault(loser.instance(), run.size())
+          && !run.isScripted(preemption.index(), loser.proposer())) {
         changes.add(
             new StateChange.Preempted(
                 preemption.index(), loser.proposer(), preemption.rival(), loser.instance()));

@@ -126,6 +126,10 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
 
   private NodeState server(int lane) {
     NodeState node = Protocol.of(run).node(last(), lane, instance());
+    if (run.isScripted(last(), lane)) {
+      return new NodeState(
+          "", "scripted", /* epoch= */ -1, /* leads= */ false, node.down(), node.log());
+    }
     String role = tellsRole(node) ? node.role() : "";
     String caption =
         conditionOf(lane)
@@ -146,9 +150,7 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
   /** What the ring's shapes don't show of a server, or hardly. */
   private Optional<String> conditionOf(int server) {
     ActiveFaults faults = run.faultsAfter(last());
-    if (run.isScripted(last(), server)) {
-      return Optional.of("scripted");
-    } else if (faults.isDeaf(server)) {
+    if (faults.isDeaf(server)) {
       return Optional.of("deaf");
     } else if (!faults.isDown(server) && !faults.canCall(server, server)) {
       return Optional.of("paused");
