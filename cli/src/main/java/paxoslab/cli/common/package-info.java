@@ -3,7 +3,7 @@
  *
  * <p>Imports {@code bundle}, {@code child}, {@code config}, {@code course}, {@code course.grading},
  * {@code course.rubric}, {@code course.versions}, {@code diagnose}, {@code graded}, {@code host},
- * {@code intake}, {@code junit}, {@code lab}, {@code os}, {@code report}, {@code runner}, {@code
- * solution}, {@code store}, {@code trace}, {@code util.files}.
+ * {@code intake}, {@code junit}, {@code lab}, {@code os}, {@code report}, {@code rules}, {@code
+ * runner}, {@code solution}, {@code store}, {@code trace}, {@code util.files}.
  */
 package paxoslab.cli.common;

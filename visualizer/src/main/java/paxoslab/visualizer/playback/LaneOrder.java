@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 /**
  * Orders a diagram's lanes (one horizontal line for each node) from top to bottom. For a lecture or
  * a what-if, each side of a network partition is kept together, so that a single line can show the
- * partition, and the side with the violation comes last. Among equally good orders, one with the
- * clients below the servers wins.
+ * partition, and in a lecture the side with the violation comes last. Among equally good orders,
+ * one with the clients below the servers wins.
  *
  * @param ranks each lane's position, from 0; a lane without an entry keeps its index
  * @param hosts for each lane, the lane on which it is drawn; empty if no lanes are shared
@@ -60,7 +60,10 @@ public record LaneOrder(List<Integer> ranks, List<Integer> hosts) {
     if (partitions.isEmpty() || changesOften) {
       return HEADER_ORDER;
     }
-    int violationLane = violation < timeline.size() ? timeline.lane(violation) : -1;
+    // A replay keeps the header's order, from which its what-ifs should differ as little as they
+    // can.
+    boolean isLecture = !LectureStops.of(timeline).notes().isEmpty();
+    int violationLane = isLecture && violation < timeline.size() ? timeline.lane(violation) : -1;
     IntStream mirrorings = IntStream.range(0, 1 << partitions.size());
     Stream<List<Integer>> orders =
         mirrorings.mapToObj(mirrored -> sortBySides(partitions, mirrored, laneCount));
@@ -68,7 +71,10 @@ public record LaneOrder(List<Integer> ranks, List<Integer> hosts) {
         Comparator.comparing(order -> cost(order, partitions, violationLane));
     List<Integer> best =
         orders
-            .min(byCost.thenComparing(order -> hasClientAboveServer(order, timeline)))
+            .min(
+                byCost
+                    .thenComparing(order -> hasClientAboveServer(order, timeline))
+                    .thenComparing(order -> isLecture ? 0 : order.getFirst()))
             .orElseThrow();
     return new LaneOrder(IntStream.range(0, laneCount).mapToObj(best::indexOf).toList(), List.of());
   }

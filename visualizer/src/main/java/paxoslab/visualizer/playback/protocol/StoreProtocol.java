@@ -29,4 +29,9 @@ final class StoreProtocol extends PaxosProtocol {
   public String objectLabel(String name) {
     return Wording.key(name);
   }
+
+  @Override
+  public boolean omitsIdleServers() {
+    return true;
+  }
 }

@@ -217,7 +217,7 @@ public final class EventSelection {
     timeline.arrows().stream()
         .filter(arrow -> events.get(arrow.start()))
         .forEach(arrow -> busy.add(arrow.to()));
-    if (timeline.isPaxos()) {
+    if (Protocol.of(timeline).omitsIdleServers()) {
       List<Integer> idle =
           timeline.peerLanes().stream().filter(lane -> !busy.contains(lane)).toList();
       return idle.equals(timeline.peerLanes()) ? List.of() : idle;

@@ -138,7 +138,9 @@ class LiveClusterTest {
     String label =
         MessageLabel.of(room.commands.messagesInFlight().getFirst().arrow(), room.timeline())
             .text();
-    assertThat(texts(room)).filteredOn(label::equals).hasSize(4);
+    // A broadcast's arrow goes without the label if that would cover another arrow.
+    assertThat(room.commands.messagesInFlight()).hasSize(4);
+    assertThat(texts(room)).filteredOn(label::equals).hasSizeBetween(3, 4);
     room.give(room.commands.crashOrRestart());
     assertThat(selected(room).down()).isTrue();
     room.passMillis(1_000);

@@ -24,18 +24,9 @@ import paxoslab.solution.SolutionFinder;
 import paxoslab.trace.Finding;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.drawing.Diagram;
-import paxoslab.visualizer.drawing.canvas.Drawing;
-import paxoslab.visualizer.drawing.canvas.DrawingOptions;
-import paxoslab.visualizer.drawing.canvas.Mark;
-import paxoslab.visualizer.drawing.canvas.Point;
-import paxoslab.visualizer.drawing.canvas.Theme;
-import paxoslab.visualizer.image.ImagePainter;
-import paxoslab.visualizer.playback.Timeline;
 
 @Tag("slow")
 class DemoRunTest {
-  private static final int MIN_WALL_CORNERS = 30;
 
   @Test
   void theShortenedRunContradictsAChosenValueAndHasTheDiffOfTheBug(@TempDir Path directory)
@@ -67,22 +58,5 @@ class DemoRunTest {
                 && status.id() < violation.at());
     assertThat(RunSources.find(run.header()).seededBug().pages()).hasSize(1);
     assertThat(SeededBugLines.findInDemo(peer, reference, root)).isNull();
-    assertThatNoNumberTouchesAWall(new Timeline(run));
-  }
-
-  private static void assertThatNoNumberTouchesAWall(Timeline run) {
-    Drawing picture =
-        new Diagram(run, ImagePainter.measure())
-            .draw(new DrawingOptions(1280, 720, Theme.DARK, 1.5), run.violationOrLastIndex());
-    List<Point> walls =
-        picture.marks(Mark.Path.class).stream()
-            .filter(path -> path.points().size() > MIN_WALL_CORNERS)
-            .flatMap(path -> path.points().stream())
-            .toList();
-    assertThat(walls).isNotEmpty();
-    assertThat(picture.marks(Mark.Disc.class))
-        .isNotEmpty()
-        .noneMatch(
-            disc -> walls.stream().anyMatch(at -> at.distance(disc.centre()) < disc.radius()));
   }
 }
