@@ -107,7 +107,8 @@ public final class ShardsLab implements Lab {
             Config::shardOf,
             Map.of(
                 GiveArgs.class, "{shards.number} to g{to}",
-                FetchArgs.class, "{shards} to g{to}")));
+                FetchArgs.class, "{shards} to g{to}"),
+            Map.of(Config.class, "g{owners}")));
   }
 
   /** The sequential model for the linearizability check: one store, whoever owns the shards. */

@@ -9,12 +9,14 @@ import java.util.PriorityQueue;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Header.ScenarioSpan;
 import paxoslab.util.BinarySearch;
 import paxoslab.visualizer.playback.Timeline;
 
 /**
- * Divides a run into chapters. It first cuts the run at every change of its state, and then merges
- * neighbours, beginning with those that have the least to tell.
+ * Divides a run into chapters. It first cuts the run at every change of its state and at each of
+ * the test's scenarios, and then merges neighbours, beginning with those that have the least to
+ * tell.
  *
  * <p>A fault's beginning or end opens a chapter, and every other change closes one. So a chapter's
  * last moment still shows the faults under which its changes happened.
@@ -23,12 +25,13 @@ final class ChapterDivider {
   static final int MAX_CHAPTERS = 25;
 
   /** Steady progress is told in fewer chapters, because they would all look alike. */
-  private static final int MAX_ROUTINE_CHAPTERS = 8;
+  private static final int MAX_ROUTINE_CHAPTERS = 6;
 
   // How reluctant a cut is to go, by what causes it.
   private static final double ROUTINE_CUT = 0.25;
   private static final double NOTABLE_CUT = 1;
   private static final double FAULT_CUT = 1.5;
+  private static final double SCENARIO_CUT = 6;
 
   /** A chapter in the making, in a linked list. */
   private static final class Draft {
@@ -104,11 +107,15 @@ final class ChapterDivider {
         cuts.put(change.event() - 1, FAULT_CUT);
       }
     }
+    for (ScenarioSpan scenario : run.trace().header().scenarioSpans()) {
+      if (scenario.from() > 0 && run.has(scenario.from())) {
+        cuts.put(scenario.from() - 1, SCENARIO_CUT);
+      }
+    }
     cuts.put(run.size() - 1, FAULT_CUT);
     return cuts;
   }
 
-  /** A stretch without a change is the aftermath of the one before, unless somebody is stuck. */
   private List<Draft> drafts(NavigableMap<Integer, Double> cuts) {
     List<Draft> drafts = new ArrayList<>();
     cuts.forEach((last, strength) -> {
@@ -121,9 +128,11 @@ final class ChapterDivider {
       }
       if (previous == null) {
         drafts.add(draft);
-      } else if ((changesIn(span).isEmpty() && !isFinalWait(span)) || continuesRecovery(span)) {
+      } else if (previous.cut != SCENARIO_CUT && isAftermath(span)) {
+        previous.notableWeight += draft.notableWeight;
+        previous.routineChanges += draft.routineChanges;
         previous.last = last;
-        previous.cut = strength;
+        previous.cut = strength == ROUTINE_CUT ? previous.cut : strength;
       } else {
         previous.next = draft;
         draft.previous = previous;
@@ -133,15 +142,23 @@ final class ChapterDivider {
     return drafts;
   }
 
-  /** Servers that recover one after the other, with no change between, make one chapter. */
-  private boolean continuesRecovery(EventSpan span) {
+  /** True for a stretch that only finishes what the one before has begun. */
+  private boolean isAftermath(EventSpan span) {
+    List<StateChange> own = changesIn(span);
     int first = changesBefore(span.first());
-    return first > 0
-        && !changesIn(span).isEmpty()
-        && changes.subList(first - 1, changesBefore(span.last() + 1)).stream()
-            .allMatch(change ->
-                change instanceof StateChange.CaughtUp
-                    || change instanceof StateChange.Overwritten);
+    if (own.isEmpty() || first == 0) {
+      return own.isEmpty() && !isFinalWait(span);
+    }
+    StateChange before = changes.get(first - 1);
+    boolean repliesFollow =
+        (before instanceof StateChange.Chosen || before instanceof StateChange.Assigned)
+            && own.stream().allMatch(StateChange.Completed.class::isInstance);
+    return repliesFollow
+        || (isRecovery(before) && own.stream().allMatch(ChapterDivider::isRecovery));
+  }
+
+  private static boolean isRecovery(StateChange change) {
+    return change instanceof StateChange.CaughtUp || change instanceof StateChange.Overwritten;
   }
 
   private boolean isFinalWait(EventSpan span) {
@@ -153,7 +170,7 @@ final class ChapterDivider {
   /** How much a change adds to a sentence; 0 for one that is only counted. */
   private static double notableWeight(StateChange change) {
     return switch (change) {
-      case StateChange.Elected _, StateChange.Moved _ -> 3;
+      case StateChange.Elected _, StateChange.Moved _, StateChange.Assigned _ -> 3;
       case StateChange.CaughtUp _, StateChange.Overwritten _ -> 2;
       case StateChange.OfFault _ -> 1;
       case StateChange.Chosen _,

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import paxoslab.trace.TraceEvent;
-import paxoslab.visualizer.chapters.ProgressClauses.Clause;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.TimelineOperation;
@@ -14,72 +13,64 @@ import paxoslab.wire.Value;
  * What a chapter's slide says.
  *
  * @param sentence its most important changes, in their order
- * @param remainder the clauses for which the sentence has no room, so that nothing is left out
+ * @param remark the cause or circumstance that best explains them; empty if there is none
+ * @param remainder the clauses for which neither has room, so that nothing is left out
+ * @param positions the places in the log that the sentence is about, the most important first
+ * @param tellsRivalry true if the sentence is about proposers that compete or wait
  */
-public record ChapterText(String sentence, List<String> remainder) {
-  /** The sentence has a further clause only if it then still fits two lines of a slide. */
-  private static final int MAX_LENGTH = 95;
+public record ChapterText(
+    String sentence,
+    Optional<String> remark,
+    List<String> remainder,
+    List<Integer> positions,
+    boolean tellsRivalry) {
+  /** The sentence has a further clause only if it then still fits one line of a slide. */
+  private static final int MAX_LENGTH = 72;
 
-  static ChapterText of(Chapter chapter, Timeline run, List<FaultPeriod> periods) {
+  static ChapterText of(
+      Chapter chapter, List<Chapter> chapters, Timeline run, List<FaultPeriod> periods) {
     FaultClauses faults = new FaultClauses(run, chapter, periods);
-    ProgressClauses clauses = new ProgressClauses(run, chapter);
-    WaitingClauses waiting = new WaitingClauses(run, chapter);
+    ProgressClauses clauses = new ProgressClauses(run, chapter, chapters);
     List<Clause> remainder = new ArrayList<>(clauses.all());
-    boolean advances = remainder.stream().anyMatch(clause -> !isIncidental(clause.change()));
-    Optional<String> progress =
-        advances
-            ? Optional.empty()
-            : clauses
-                .answersToScript()
-                .or(clauses::lateLearning)
-                .or(() -> waiting.atEnd(remainder.isEmpty()));
-    if (progress.isEmpty() && !remainder.isEmpty()) {
-      String wait =
-          chapter.changes(StateChange.OfFault.class).isEmpty()
-              ? waiting.beforeElection().map(clause -> clause + " until ").orElse("")
-              : "";
-      int room = MAX_LENGTH - faults.surround(Optional.of(wait)).length();
-      // Only the election itself can follow "until".
-      progress = Optional.of(wait + takeMain(remainder, wait.isEmpty() ? room : 0));
-    }
-    String sentence = faults.surround(progress);
-    boolean fails = run.trace().failure().isPresent() && chapter.span().last() == run.size() - 1;
+    WaitingClauses waiting = new WaitingClauses(run, chapter);
+    Optional<Clause> progress = takeProgress(remainder, clauses, faults, waiting);
+
+    Optional<String> cause =
+        new ChapterCauses(run, chapter, chapters).best().or(waiting::beforeElection);
+    Optional<String> messages = MessageFaults.in(chapter.span(), run).describe();
     List<String> rest = new ArrayList<>(remainder.stream().map(Clause::text).toList());
-
-    // Where no fault lasts, those of single messages are what the nodes are up against.
-    String messages = MessageFaults.in(chapter.span(), run).describe().orElse(null);
-    if (messages != null
-        && !faults.exist()
-        && !fails
-        && sentence.length() + messages.length() <= MAX_LENGTH) {
-      sentence += "; " + messages;
-    } else if (messages != null) {
-      rest.add(messages);
-    }
+    cause.flatMap(_ -> messages).ifPresent(rest::add);
     return new ChapterText(
-        Wording.asHeadline(sentence + (fails ? "; the test fails" : "")), List.copyOf(rest));
+        Wording.asHeadline(faults.surround(progress.map(Clause::text))),
+        cause.or(() -> messages).map(Wording::asHeadline),
+        List.copyOf(rest),
+        progress.map(Clause::positions).orElse(List.of()),
+        progress.filter(clause -> clause.topic() == Clause.Topic.RIVALRY).isPresent());
   }
 
-  /** Removes the most important clause, and a second if that is news too, and joins them. */
-  private static String takeMain(List<Clause> clauses, int room) {
-    Clause main = clauses.removeFirst();
-    if (clauses.isEmpty()
-        || isIncidental(clauses.getFirst().change())
-        || clauses.getFirst().change() instanceof StateChange.Completed
-        || main.text().length() + clauses.getFirst().text().length() > room) {
-      return main.text();
+  /** Chooses the sentence's clause about anything but faults, and removes what it tells. */
+  private static Optional<Clause> takeProgress(
+      List<Clause> clauses, ProgressClauses progress, FaultClauses faults, WaitingClauses waiting) {
+    if (clauses.stream().noneMatch(Clause::advances)) {
+      Optional<Clause> instead =
+          progress
+              .answersToScript()
+              .or(progress::lateLearning)
+              .or(() -> waiting.atEnd(/* evenWithoutReason= */ clauses.isEmpty()));
+      if (instead.isPresent() || clauses.isEmpty()) {
+        return instead;
+      }
     }
-    Clause second = clauses.removeFirst();
-    return main.change().event() <= second.change().event()
-        ? main.text() + ", and " + second.text()
-        : second.text() + ", and " + main.text();
-  }
-
-  /** True for a change that brings no client or proposer nearer to its result. */
-  private static boolean isIncidental(StateChange change) {
-    return change instanceof StateChange.Preempted
-        || change instanceof StateChange.Forgotten
-        || change instanceof StateChange.Compacted;
+    Clause main = clauses.removeFirst();
+    if (clauses.isEmpty() || clauses.getFirst().topic() != Clause.Topic.STATE) {
+      return Optional.of(main);
+    }
+    Clause both = main.and(clauses.getFirst());
+    if (faults.surround(Optional.of(both.text())).length() > MAX_LENGTH) {
+      return Optional.of(main);
+    }
+    clauses.removeFirst();
+    return Optional.of(both);
   }
 
   /** A completed operation. A sharded service's numbers would mean nothing without its handout. */

@@ -40,7 +40,7 @@ record MessageFaults(int lost, int duplicated, int late) {
   }
 
   /** A message's copies are found by where they leave, because a search by their end is slow. */
-  private static Stream<Arrow> arrivingAt(int event, Timeline run) {
+  static Stream<Arrow> arrivingAt(int event, Timeline run) {
     return run.sent(event) < 0
         ? Stream.empty()
         : run.arrows().leaving(run.sent(event)).filter(copy -> copy.end() == event);

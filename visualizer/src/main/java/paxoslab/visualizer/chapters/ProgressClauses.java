@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
 import paxoslab.trace.Header;
 import paxoslab.util.Phrases;
+import paxoslab.visualizer.chapters.Clause.Topic;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
@@ -17,9 +19,11 @@ import paxoslab.visualizer.playback.protocol.LogTerms;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.state.ShardAssignments;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.visualizer.playback.state.ValueLabel;
+import paxoslab.visualizer.playback.state.ViolationObjects;
 
 /** Words a chapter's changes other than faults, with one clause for each kind. */
 final class ProgressClauses {
@@ -29,36 +33,73 @@ final class ProgressClauses {
   private final Timeline run;
   private final Chapter chapter;
 
-  /** A clause, and the last change that it tells. */
-  record Clause(String text, StateChange change) {}
+  private final List<Chapter> earlier;
 
-  ProgressClauses(Timeline run, Chapter chapter) {
+  ProgressClauses(Timeline run, Chapter chapter, List<Chapter> chapters) {
     this.run = run;
     this.chapter = chapter;
+    this.earlier = chapters.subList(0, chapter.number() - 1);
   }
 
   /** The clauses, the most important first. */
   List<Clause> all() {
     return Stream.of(
-            tell(StateChange.Moved.class, this::moves),
-            tell(StateChange.Elected.class, this::elections),
-            tell(StateChange.Chosen.class, this::choices),
-            tell(StateChange.Overwritten.class, this::overwrites),
-            tell(StateChange.CaughtUp.class, this::catchUps),
-            tell(StateChange.Completed.class, this::operations),
-            tell(StateChange.Preempted.class, this::preemptions),
-            tell(StateChange.Forgotten.class, this::forgetting),
-            tell(StateChange.Compacted.class, this::snapshots))
+            tell(StateChange.Moved.class, Topic.STATE, this::moves),
+            tell(StateChange.Assigned.class, Topic.STATE, this::assignments),
+            tell(StateChange.Elected.class, Topic.STATE, this::elections),
+            tell(StateChange.Chosen.class, Topic.STATE, this::choices),
+            tell(StateChange.Overwritten.class, Topic.STATE, this::overwrites),
+            tell(StateChange.CaughtUp.class, Topic.STATE, this::catchUps),
+            tell(StateChange.Completed.class, Topic.RESULTS, this::operations),
+            tell(StateChange.Preempted.class, Topic.RIVALRY, this::preemptions),
+            tell(StateChange.Forgotten.class, Topic.CLEAN_UP, this::forgetting),
+            tell(StateChange.Compacted.class, Topic.CLEAN_UP, this::snapshots))
         .flatMap(Optional::stream)
         .toList();
   }
 
   private <T extends StateChange> Optional<Clause> tell(
-      Class<T> kind, Function<List<T>, String> words) {
+      Class<T> kind, Topic topic, Function<List<T>, String> words) {
     List<T> changes = chapter.changes(kind);
-    return changes.isEmpty()
-        ? Optional.empty()
-        : Optional.of(new Clause(words.apply(changes), changes.getLast()));
+    if (changes.isEmpty()) {
+      return Optional.empty();
+    }
+    T last = changes.getLast();
+    return Optional.of(new Clause(words.apply(changes), topic, last.event(), positionsOf(last)));
+  }
+
+  private List<Integer> positionsOf(StateChange change) {
+    return switch (change) {
+      case StateChange.Chosen chosen -> List.of(chosen.position());
+      case StateChange.Preempted preempted -> List.of(preempted.instance());
+      case StateChange.CaughtUp caughtUp -> List.of(caughtUp.positions().getLast());
+      case StateChange.Forgotten forgotten -> List.of(forgotten.min() - 1);
+      case StateChange.Overwritten(int event, _) ->
+          Protocol.of(run).logPositions(event, event).stream().limit(1).toList();
+      case StateChange.Compacted(int event, int server) ->
+          List.of(Protocol.of(run).snapshotLength(event, server) - 1);
+      case StateChange.Elected _,
+          StateChange.Completed _,
+          StateChange.Moved _,
+          StateChange.Assigned _,
+          StateChange.OfFault _ ->
+          List.of();
+    };
+  }
+
+  private String assignments(List<StateChange.Assigned> changes) {
+    ShardAssignments.Assignment last = changes.getLast().assignment();
+    if (changes.size() > 1) {
+      return "the %ss are reassigned %d times"
+          .formatted(ShardHistory.ofGroups(run).declaration().word(), changes.size());
+    }
+    List<String> groups =
+        last.changed().stream().map(last.owners()::get).distinct().sorted().toList();
+    return "%s assigns %s to %s"
+        .formatted(
+            last.name(),
+            ShardHistory.ofGroups(run).describe(last.changed()),
+            Phrases.joinWithAnd(groups));
   }
 
   private String moves(List<StateChange.Moved> changes) {
@@ -92,7 +133,13 @@ final class ProgressClauses {
         isVerb ? "leader in " + role.epochName() + " " + role.epoch() : role.leaderTitle();
     String leader = run.laneName(last.server());
     if (changes.size() == 1) {
-      return leader + " becomes " + title;
+      boolean ledLast =
+          earlier.stream()
+              .flatMap(one -> one.changes(StateChange.Elected.class).stream())
+              .reduce((_, later) -> later)
+              .filter(previous -> previous.server() == last.server())
+              .isPresent();
+      return leader + (ledLast ? " again becomes " : " becomes ") + title;
     } else if (changes.size() == 2 && changes.getFirst().server() != last.server()) {
       return "%s takes over, and then %s becomes %s"
           .formatted(run.laneName(changes.getFirst().server()), leader, title);
@@ -105,7 +152,7 @@ final class ProgressClauses {
 
     if (changes.size() == 1 && run.isPaxosAlone()) {
       StateChange.Chosen only = changes.getFirst();
-      return ValueLabel.of(chosenValue(only), run)
+      return ValueLabel.of(chosenValue(only, run), run)
           + " is chosen"
           + terms.positionSuffix(only.position());
     }
@@ -114,7 +161,7 @@ final class ProgressClauses {
         + terms.chosenLabel();
   }
 
-  private @Nullable Object chosenValue(StateChange.Chosen change) {
+  static @Nullable Object chosenValue(StateChange.Chosen change, Timeline run) {
     AcceptArgs accepted = Votes.of(run).choices(change.position()).get(change.event());
     return accepted == null ? run.matter().value(change.event()) : accepted.v();
   }
@@ -139,7 +186,7 @@ final class ProgressClauses {
   }
 
   /** A clause on the peers that learn values which were chosen in earlier chapters. */
-  Optional<String> lateLearning() {
+  Optional<Clause> lateLearning() {
     Acceptors acceptors = Acceptors.of(run);
     List<Integer> events =
         IntStream.rangeClosed(chapter.span().first(), chapter.span().last())
@@ -153,11 +200,13 @@ final class ProgressClauses {
     long learners = events.stream().map(run::lane).distinct().count();
     String learned =
         learners * instances.size() == events.size() ? positions(instances) : "earlier decisions";
-    return Optional.of(subject(events.stream().map(run::lane), "learns", "learn") + " " + learned);
+    String text = subject(events.stream().map(run::lane), "learns", "learn") + " " + learned;
+    return Optional.of(
+        new Clause(text, Topic.STATE, events.getLast(), List.of(instances.getLast())));
   }
 
   /** A clause on how the real acceptors answer the proposers that the test acts as. */
-  Optional<String> answersToScript() {
+  Optional<Clause> answersToScript() {
     List<Vote> votes =
         IntStream.rangeClosed(chapter.span().first(), chapter.span().last())
             .mapToObj(Votes.of(run)::at)
@@ -170,14 +219,15 @@ final class ProgressClauses {
       return Optional.empty();
     }
     long rejected = votes.stream().filter(vote -> !vote.granted()).count();
-    return Optional.of(
-        "%s %d of the test's %s"
-            .formatted(
-                rejected == 0
-                    ? subject(votes.stream().map(Vote::acceptor), "grants", "grant")
-                    : subject(votes.stream().map(Vote::acceptor), "rejects", "reject"),
-                rejected == 0 ? votes.size() : rejected,
-                Phrases.count(votes.size(), "request")));
+    Stream<Integer> acceptors = votes.stream().map(Vote::acceptor);
+    String requests = Phrases.count(votes.size(), "request");
+    String text =
+        rejected == 0
+            ? subject(acceptors, "grants", "grant") + " the test's " + requests
+            : "%s %d of the test's %s"
+                .formatted(subject(acceptors, "rejects", "reject"), rejected, requests);
+    Vote last = votes.stream().filter(vote -> rejected == 0 || !vote.granted()).toList().getLast();
+    return Optional.of(new Clause(text, Topic.RIVALRY, last.index(), List.of(last.instance())));
   }
 
   private String overwrites(List<StateChange.Overwritten> changes) {
@@ -186,7 +236,12 @@ final class ProgressClauses {
   }
 
   private String catchUps(List<StateChange.CaughtUp> changes) {
-    return subject(changes.stream().map(StateChange.CaughtUp::server), "catches up", "catch up");
+    String clause =
+        subject(changes.stream().map(StateChange.CaughtUp::server), "catches up", "catch up");
+    List<Integer> missed = changes.getFirst().positions();
+    boolean areAlike = changes.stream().allMatch(change -> change.positions().equals(missed));
+    boolean hasPositions = !Protocol.of(run).logTerms().orElseThrow().positionName().isEmpty();
+    return areAlike && hasPositions ? clause + " on " + positions(missed) : clause;
   }
 
   private String operations(List<StateChange.Completed> changes) {
@@ -194,7 +249,23 @@ final class ProgressClauses {
       return Phrases.count(changes.size(), "operation") + " complete";
     }
     TimelineOperation only = changes.getFirst().operation();
-    return run.laneName(only.client()) + " completes " + ChapterText.labelOf(only, run);
+    return run.laneName(only.client())
+        + " completes "
+        + ChapterText.labelOf(only, run)
+        + (changesNoAssignment(only) ? ", which reassigns nothing" : "");
+  }
+
+  /**
+   * True for a sharded service's own operation, such as a join, that has no effect on the
+   * assignment.
+   */
+  private boolean changesNoAssignment(TimelineOperation operation) {
+    return GroupLanes.areUsed(run)
+        && !ShardHistory.ofGroups(run).declaration().assignments().isEmpty()
+        && !ViolationObjects.isKey(operation.key(), run)
+        && ShardAssignments.of(run).all().stream()
+            .noneMatch(assignment ->
+                operation.call() < assignment.event() && assignment.event() < operation.result());
   }
 
   private String preemptions(List<StateChange.Preempted> changes) {

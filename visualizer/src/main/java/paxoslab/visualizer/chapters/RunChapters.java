@@ -34,7 +34,8 @@ public final class RunChapters {
 
   public ChapterText text(Chapter chapter) {
     return run.cached(
-        List.of(ChapterText.class, chapter.number()), () -> ChapterText.of(chapter, run, faults));
+        List.of(ChapterText.class, chapter.number()),
+        () -> ChapterText.of(chapter, chapters, run, faults));
   }
 
   public boolean isEmpty() {

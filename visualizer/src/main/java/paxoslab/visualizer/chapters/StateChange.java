@@ -3,6 +3,7 @@ package paxoslab.visualizer.chapters;
 import java.util.List;
 import paxoslab.topology.InjectedFault;
 import paxoslab.visualizer.playback.state.Roles;
+import paxoslab.visualizer.playback.state.ShardAssignments;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.TimelineOperation;
 
@@ -43,6 +44,9 @@ public sealed interface StateChange {
 
   /** Shards arrive at another group. */
   record Moved(int event, ShardHistory.Move move) implements StateChange {}
+
+  /** A sharded service decides that shards belong to other groups. */
+  record Assigned(int event, ShardAssignments.Assignment assignment) implements StateChange {}
 
   record FaultBegun(int event, InjectedFault fault) implements OfFault {}
 

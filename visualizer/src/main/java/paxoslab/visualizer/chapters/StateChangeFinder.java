@@ -21,6 +21,7 @@ import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.ShardAssignments;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.TimelineOperation;
 
@@ -70,6 +71,9 @@ final class StateChangeFinder {
   }
 
   private void addMoves() {
+    for (ShardAssignments.Assignment assignment : ShardAssignments.of(run).all()) {
+      changes.add(new StateChange.Assigned(assignment.event(), assignment));
+    }
     for (ShardHistory.Move move : ShardHistory.ofGroups(run).moves()) {
       if (move.arrives() < run.size() && move.from() != move.to()) {
         changes.add(new StateChange.Moved(move.arrives(), move));

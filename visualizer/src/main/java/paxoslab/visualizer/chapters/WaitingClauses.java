@@ -38,10 +38,10 @@ final class WaitingClauses {
             .allMatch(change -> change.event() > elected);
     return isIdleBefore && leaders(first).isEmpty() && clientsRetry(new EventSpan(first, elected))
         ? Optional.of(
-            noLeader(first)
-                + (waitingClients(elected).size() == 1
-                    ? ", so a client retries"
-                    : ", so the clients retry"))
+            "until then "
+                + (waitingClients(elected).size() == 1 ? "a client retries" : "the clients retry")
+                + ", because "
+                + noLeader(first))
         : Optional.empty();
   }
 
@@ -50,7 +50,7 @@ final class WaitingClauses {
    *
    * @param evenWithoutReason false if the chapter has something better to tell than a bare wait
    */
-  Optional<String> atEnd(boolean evenWithoutReason) {
+  Optional<Clause> atEnd(boolean evenWithoutReason) {
     int last = chapter.span().last();
     List<Integer> waiting = run.isPaxosAlone() ? openProposers(last) : waitingClients(last);
     if (waiting.isEmpty()) {
@@ -62,7 +62,8 @@ final class WaitingClauses {
             + (run.isPaxosAlone() ? " for a decision" : "");
     return reason(last, waiting)
         .map(reason -> reason + ", so " + consequence)
-        .or(() -> Optional.of(consequence).filter(_ -> evenWithoutReason));
+        .or(() -> Optional.of(consequence).filter(_ -> evenWithoutReason))
+        .map(text -> new Clause(text, Clause.Topic.RIVALRY, last, List.of()));
   }
 
   private Optional<String> reason(int event, List<Integer> waiting) {

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import paxoslab.topology.ActiveFaults;
+import paxoslab.trace.Finding;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.chapters.Chapter;
+import paxoslab.visualizer.chapters.ChapterText;
 import paxoslab.visualizer.chapters.RunChapters;
 import paxoslab.visualizer.chapters.StateChange;
 import paxoslab.visualizer.drawing.canvas.Box;
@@ -18,6 +20,7 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Operations;
@@ -28,13 +31,16 @@ import paxoslab.visualizer.playback.state.Operations;
  * depend on the run's length or load. Sizes are in the pixels of the layout.
  */
 public record ChapterSlide(Timeline run, Chapter chapter) {
-  private static final Box WIDE_SIZE = new Box(0, 0, 1080, 470);
-  private static final Box TALL_SIZE = new Box(0, 0, 440, 700);
+  private static final Box WIDE_SIZE = new Box(0, 0, 1080, 500);
+  private static final Box TALL_SIZE = new Box(0, 0, 440, 760);
   private static final double MARGIN = 20;
   private static final double RING_FRACTION = 0.5;
-  private static final double SHARD_TABLE_FRACTION = 0.55;
+  private static final double SHARD_TABLE_FRACTION = 0.42;
   private static final double CAPTION_HEIGHT = 2.6 * MajorityBand.LINE_HEIGHT;
   private static final double FOOTER_LINE_HEIGHT = 24;
+  private static final double REMARK_LINE_HEIGHT = 28;
+  private static final Font REMARK_FONT = new Font(21, /* bold= */ false);
+  private static final int MAX_TALL_LINES = 3;
   private static final double MAX_ROW_HEIGHT = 56;
 
   /** The slide of the chapter that holds an event. */
@@ -48,18 +54,24 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
     double scale = Math.min(frame.width() / size.width(), frame.height() / size.height());
     Pen pen = new Pen(frame.theme(), measure, scale);
     double width = frame.width() / scale;
-    double height = frame.height() / scale - (isTall ? 3 : 1) * FOOTER_LINE_HEIGHT - 12;
-    drawFooter(new Point(MARGIN, height + 4), width - 2 * MARGIN, isTall ? 3 : 1, pen);
+    int lines = isTall ? MAX_TALL_LINES : 1;
+    double top = (isTall ? 2 : 1) * REMARK_LINE_HEIGHT + 4;
+    double height = frame.height() / scale - top - lines * FOOTER_LINE_HEIGHT - 12;
+    drawRemark(new Box(MARGIN, 0, width - 2 * MARGIN, top), pen);
+    drawFooter(new Point(MARGIN, top + height + 4), width - 2 * MARGIN, lines, pen);
 
     Box ringArea =
         isTall
-            ? new Box(0, 0, width, RING_FRACTION * height)
-            : new Box(MARGIN, 4, RING_FRACTION * width - MARGIN, height - 8);
+            ? new Box(0, top, width, RING_FRACTION * height)
+            : new Box(MARGIN, top + 4, RING_FRACTION * width - MARGIN, height - 8);
     Box panel =
         isTall
-            ? new Box(4, ringArea.bottom() + 4, width - 8, height - ringArea.bottom() - 4)
+            ? new Box(4, ringArea.bottom() + 4, width - 8, height - ringArea.height() - 4)
             : new Box(
-                ringArea.right() + MARGIN, 4, width - ringArea.right() - 2 * MARGIN, height - 8);
+                ringArea.right() + MARGIN,
+                top + 4,
+                width - ringArea.right() - 2 * MARGIN,
+                height - 8);
     Optional<MajorityBand> majority = new ChapterMajority(run, chapter, pen.theme).band();
     drawPanel(panel, majority, pen);
 
@@ -69,6 +81,12 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
     servers.drawLinks();
     majority.ifPresent(band -> band.draw(ring, pen, /* layer= */ 0));
     servers.drawServersAtRest();
+    failure()
+        .map(Finding::peer)
+        .filter(ring::hasNode)
+        .ifPresent(peer ->
+            pen.ring(
+                ring.centreOf(peer), ring.radius(peer) + 7, /* width= */ 5, pen.theme.violation()));
     return new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
   }
 
@@ -77,27 +95,47 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
     List<String> majority =
         new ChapterMajority(run, chapter, Theme.DARK)
             .band().stream().map(band -> band.claim() + ": " + band.evidence()).toList();
-    return new RingDescription(run, last(), servers()).describe(majority);
+    return text().remark().map(remark -> remark + ". ").orElse("")
+        + new RingDescription(run, last(), servers()).describe(majority);
   }
 
   private int last() {
     return chapter.span().last();
   }
 
-  /** The instance of the rivalry that the chapter is about; -1 if it is about anything else. */
-  private int contestedInstance() {
-    List<StateChange.Preempted> preemptions = chapter.changes(StateChange.Preempted.class);
-    boolean isAboutRivals =
-        Protocol.of(run).drawsVoteBoxes()
-            && !preemptions.isEmpty()
-            && chapter.changes(StateChange.Chosen.class).isEmpty();
-    return isAboutRivals ? preemptions.getLast().instance() : -1;
+  private ChapterText text() {
+    return RunChapters.of(run).text(chapter);
   }
 
-  /** The log shows the contested instance, or else where the chosen values end. */
+  /** The violation that ends the run, on the last chapter's slide. */
+  private Optional<Finding> failure() {
+    return run.trace().failure().filter(_ -> last() == run.size() - 1);
+  }
+
+  /** A line below the sentence: how the test fails, or else what explains the chapter. */
+  private void drawRemark(Box area, Pen pen) {
+    Optional<String> verdict =
+        failure().map(violation -> "Then the test fails: " + Evidence.of(violation, run).verdict());
+    int ink = verdict.isPresent() ? pen.theme.violation() : pen.theme.second();
+    Point at = new Point(area.x(), area.y() + REMARK_LINE_HEIGHT / 2);
+    int maxLines = (int) (area.height() / REMARK_LINE_HEIGHT);
+    for (String line :
+        pen.wrap(verdict.or(text()::remark).orElse(""), REMARK_FONT, area.width(), maxLines)) {
+      pen.text(line, at, REMARK_FONT, ink, Pen.LEFT);
+      at = at.plus(0, REMARK_LINE_HEIGHT);
+    }
+  }
+
+  /** The instance in which the sentence's proposers compete; -1 if it is about anything else. */
+  private int contestedInstance() {
+    boolean isAboutRivals = Protocol.of(run).drawsVoteBoxes() && text().tellsRivalry();
+    return isAboutRivals ? text().positions().stream().findFirst().orElse(-1) : -1;
+  }
+
+  /** The log shows the positions that the sentence names, or else where the chosen values end. */
   private List<Integer> namedPositions() {
-    if (contestedInstance() >= 0) {
-      return List.of(contestedInstance());
+    if (!text().positions().isEmpty()) {
+      return text().positions();
     }
     int lastChosen =
         RunChapters.of(run).all().subList(0, chapter.number()).reversed().stream()
@@ -135,15 +173,16 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
         conditionOf(lane)
             .map(condition -> node.leads() ? role + ", but " + condition : condition)
             .orElse(role);
-    return new NodeState(
-        node.state(), caption, node.epoch(), node.leads(), node.down(), node.log());
+    // A bare question mark would only raise a question.
+    String state = node.epoch() < 0 && Protocol.of(run).hasPhases() ? "" : node.state();
+    return new NodeState(state, caption, node.epoch(), node.leads(), node.down(), node.log());
   }
 
   /** Where values are chosen, a server's latest vote or proposal says nothing about the chapter. */
   private boolean tellsRole(NodeState node) {
     Protocol protocol = Protocol.of(run);
     return protocol.drawsVoteBoxes()
-        ? !hasManyInstances() || chapter.changes(StateChange.Chosen.class).isEmpty()
+        ? !hasManyInstances() || text().tellsRivalry()
         : node.leads() || protocol.logTerms().isEmpty();
   }
 
@@ -208,7 +247,8 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
         VirtualTime.formatPrecise(run.time(first))
             + " to "
             + VirtualTime.formatPrecise(run.time(last())));
-    facts.addAll(RunChapters.of(run).text(chapter).remainder());
+    facts.addAll(text().remainder());
+    failure().flatMap(_ -> text().remark()).ifPresent(facts::add);
     String text = String.join(" · ", facts);
     Font font = pen.width(text, Pen.TEXT) <= maxLines * width ? Pen.TEXT : Pen.SMALL;
     Point at = topLeft.plus(0, FOOTER_LINE_HEIGHT / 2);

@@ -1,73 +1,113 @@
 package paxoslab.visualizer.cluster;
 
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import paxoslab.lab.Parts;
+import paxoslab.trace.Header;
 import paxoslab.visualizer.chapters.Chapter;
 import paxoslab.visualizer.chapters.StateChange;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.state.ShardAssignments;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
-/** Draws which group holds which shards after a chapter, and frames those that have just moved. */
+/**
+ * Draws for each shard the group to which it is assigned after a chapter, and the one that has it.
+ */
 record ShardTable(Timeline run, Chapter chapter, Pen pen) {
-  private static final double NAME_COLUMN_WIDTH = 58;
-  private static final double MAX_ROW_HEIGHT = 56;
-  private static final double LINE_HEIGHT = 30;
+  private static final double NAME_COLUMN_WIDTH = 104;
+  private static final double MAX_ROW_HEIGHT = 52;
+  private static final double HEADING_HEIGHT = 28;
+  private static final Font GROUP_FONT = new Font(20, /* bold= */ true);
+
+  /** The tints that tell neighbouring groups apart, as shares of the text's colour. */
+  private static final double[] TINTS = {0.12, 0.3, 0.5};
 
   void draw(Box area) {
     ShardHistory history = ShardHistory.ofGroups(run);
-    List<Integer> owners =
-        IntStream.range(0, history.groups().size())
-            .filter(group -> !history.holdings(group).isEmpty())
-            .boxed()
-            .toList();
-    double rowHeight = Math.min(MAX_ROW_HEIGHT, (area.height() - 2 * LINE_HEIGHT) / owners.size());
-    double top = area.centre().y() - rowHeight * owners.size() / 2;
-    Point heading = new Point(area.x() + NAME_COLUMN_WIDTH, top - LINE_HEIGHT / 2);
-    String plural = history.declaration().word() + "s";
-    pen.text(plural + " held", heading, Pen.TEXT, pen.theme.second(), Pen.LEFT);
-    for (int group : owners) {
-      drawRow(history, group, new Box(area.x(), top, area.width(), rowHeight));
-      top += rowHeight;
+    Parts parts = history.declaration();
+    int last = chapter.span().last();
+    double rowHeight = Math.min(MAX_ROW_HEIGHT, (area.height() - 2 * HEADING_HEIGHT) / 2);
+    Box row = new Box(area.x(), area.y() + HEADING_HEIGHT, area.width(), HEADING_HEIGHT);
+    drawName(parts.word(), row);
+    for (int shard = 0; shard < parts.count(); shard++) {
+      Point centre = cell(row, shard, parts).centre();
+      pen.text(String.valueOf(shard), centre, Pen.TEXT, pen.theme.second(), Pen.CENTRE);
     }
-    if (!chapter.changes(StateChange.Moved.class).isEmpty()) {
-      Point sample = new Point(heading.x() + 10, top + LINE_HEIGHT / 2);
-      pen.outline(Box.around(sample, 16, 14), /* cornerRadius= */ 3, 2, pen.theme.text());
+
+    row = new Box(area.x(), row.bottom(), area.width(), rowHeight);
+    if (!parts.assignments().isEmpty()) {
+      List<String> owners =
+          ShardAssignments.of(run)
+              .at(last)
+              .map(ShardAssignments.Assignment::owners)
+              .orElse(Collections.nCopies(parts.count(), parts.owner()));
+      Stream<Integer> reassigned =
+          chapter.changes(StateChange.Assigned.class).stream()
+              .flatMap(change -> change.assignment().changed().stream());
+      drawRow("assigned to", owners, reassigned.toList(), row, history);
+      row = new Box(area.x(), row.bottom(), area.width(), rowHeight);
+    }
+    Stream<Integer> moved =
+        chapter.changes(StateChange.Moved.class).stream()
+            .flatMap(change -> change.move().shards().stream());
+    drawRow("held by", holders(history), moved.toList(), row, history);
+  }
+
+  private List<String> holders(ShardHistory history) {
+    int last = chapter.span().last();
+    String[] holders = new String[history.declaration().count()];
+    Arrays.fill(holders, "");
+    for (int group = 0; group < history.groups().size(); group++) {
+      for (ShardHistory.Holding holding : history.holdings(group)) {
+        for (int shard : holding.shards()) {
+          if (holding.start() <= last
+              && last < holding.end()
+              && shard >= 0
+              && shard < holders.length) {
+            holders[shard] = history.groups().get(group).name();
+          }
+        }
+      }
+    }
+    return List.of(holders);
+  }
+
+  /** The cells that the chapter has changed stand out. */
+  private void drawRow(
+      String name, List<String> groups, List<Integer> changed, Box row, ShardHistory history) {
+    drawName(name, row);
+    List<String> names = history.groups().stream().map(Header.Group::name).toList();
+    for (int shard = 0; shard < groups.size(); shard++) {
+      Box cell = cell(row, shard, history.declaration());
+      double tint = TINTS[Math.floorMod(names.indexOf(groups.get(shard)) - 1, TINTS.length)];
+      if (changed.contains(shard)) {
+        pen.fill(cell, /* cornerRadius= */ 4, pen.theme.text());
+      } else {
+        pen.fill(cell, /* cornerRadius= */ 4, pen.theme.faint(pen.theme.muted(), tint));
+      }
+      int ink = changed.contains(shard) ? pen.theme.ground() : pen.theme.text();
       pen.text(
-          "arrived in this chapter", sample.plus(14, 0), Pen.SMALL, pen.theme.muted(), Pen.LEFT);
+          pen.fit(groups.get(shard), GROUP_FONT, cell.width()),
+          cell.centre(),
+          GROUP_FONT,
+          ink,
+          Pen.CENTRE);
     }
   }
 
-  private void drawRow(ShardHistory history, int group, Box row) {
-    int last = chapter.span().last();
-    List<Integer> held =
-        history.holdings(group).stream()
-            .filter(holding -> holding.start() <= last && last < holding.end())
-            .flatMap(holding -> holding.shards().stream())
-            .toList();
-    List<Integer> arrived =
-        chapter.changes(StateChange.Moved.class).stream()
-            .flatMap(change -> change.move().shards().stream())
-            .toList();
-    Font font = new Font(20, /* bold= */ true);
-    Point name = new Point(row.x() + NAME_COLUMN_WIDTH - 8, row.centre().y());
-    pen.text(history.groups().get(group).name(), name, font, pen.theme.text(), Pen.RIGHT);
+  private void drawName(String name, Box row) {
+    Point end = new Point(row.x() + NAME_COLUMN_WIDTH - 8, row.centre().y());
+    pen.text(name, end, Pen.TEXT, pen.theme.second(), Pen.RIGHT);
+  }
 
-    int count = history.declaration().count();
-    double width = (row.width() - NAME_COLUMN_WIDTH) / count;
-    for (int shard = 0; shard < count; shard++) {
-      Box cell =
-          new Box(row.x() + NAME_COLUMN_WIDTH + shard * width, row.y(), width, row.height())
-              .grown(-2);
-      if (!held.contains(shard)) {
-        pen.fill(cell, /* cornerRadius= */ 4, pen.theme.panel());
-        continue;
-      }
-      pen.fill(cell, 4, arrived.contains(shard) ? pen.theme.text() : pen.theme.ownership());
-      pen.fill(cell.grown(-2.5), /* cornerRadius= */ 2, pen.theme.ownership());
-      pen.text(String.valueOf(shard), cell.centre(), font, pen.theme.text(), Pen.CENTRE);
-    }
+  private static Box cell(Box row, int shard, Parts parts) {
+    double width = (row.width() - NAME_COLUMN_WIDTH) / parts.count();
+    return new Box(row.x() + NAME_COLUMN_WIDTH + shard * width, row.y(), width, row.height())
+        .grown(-2);
   }
 }

@@ -16,7 +16,7 @@ import paxoslab.wire.Value;
 public record RequestedOperation(Id id, TimelineOperation operation) {
 
   /** The id in a record's fields {@code clientId} and {@code opId}; empty if it lacks them. */
-  static Optional<Id> id(Value.Struct record) {
+  public static Optional<Id> id(Value.Struct record) {
     Value client = record.field("clientId").orElse(null);
     String name = client instanceof Value.Text text ? text.text() : String.valueOf(client);
     return client != null

@@ -24,7 +24,7 @@ import paxoslab.wire.Value;
  * @param all the main object and those that an operation touches together with it
  * @param operations the operations that violations blame
  */
-record ViolationObjects(String main, List<String> all, Set<TimelineOperation> operations) {
+public record ViolationObjects(String main, List<String> all, Set<TimelineOperation> operations) {
   /** Maximum number of objects that fit into a diagram. */
   private static final int MAX_OBJECTS = 2;
 
@@ -38,7 +38,7 @@ record ViolationObjects(String main, List<String> all, Set<TimelineOperation> op
   /**
    * True if a client passes the object's name as an argument, unlike a name that the lab invents.
    */
-  static boolean isKey(String object, Timeline timeline) {
+  public static boolean isKey(String object, Timeline timeline) {
     return Operations.of(timeline).onKey(object).stream()
         .map(operation -> (TraceEvent.Invoke) timeline.event(operation.call()))
         .anyMatch(call -> call.arguments().contains(new Value.Text(object)));
