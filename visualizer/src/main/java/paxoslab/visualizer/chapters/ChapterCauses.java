@@ -14,6 +14,7 @@ import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState.Cell;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
@@ -44,7 +45,11 @@ final class ChapterCauses {
 
   /** The remark that explains most. */
   Optional<String> best() {
-    return election().or(this::repeatedRequests).or(this::oldRequests).or(this::crashLosses);
+    return election()
+        .or(this::repeatedRequests)
+        .or(this::oldRequests)
+        .or(this::refusedScript)
+        .or(this::crashLosses);
   }
 
   /** Says who ended the previous leader's time, unless that leader has crashed. */
@@ -82,13 +87,29 @@ final class ChapterCauses {
             ? "after the leader %s crashed, %s timed out".formatted(leader, candidate)
             : "%s timed out waiting for the leader %s".formatted(candidate, leader);
     if (!hasCrashed && run.lane(timer) == previous.server()) {
-      cause = "%s had stopped leading, and timed out".formatted(candidate);
+      cause = "after stepping down, %s timed out".formatted(candidate);
     }
     boolean wins = run.lane(timer) == next.server() && asked.epoch() == next.role().epoch();
-    return cause
-        + (wins
-            ? ", and began this election"
-            : ", but didn't win %s %d".formatted(asked.epochName(), asked.epoch()));
+    return cause + (wins ? " and began this election" : ", but its attempt failed");
+  }
+
+  /** Says why a real acceptor rejects the last of the test's requests that it rejects. */
+  private Optional<String> refusedScript() {
+    return ProgressClauses.votesForScript(chapter, run).reversed().stream()
+        .filter(vote -> !vote.granted())
+        .findFirst()
+        .flatMap(vote -> {
+          int promised = Acceptors.of(run).at(vote.index(), vote.instance(), vote.acceptor()).np();
+          return promised <= vote.ballot()
+              ? Optional.empty()
+              : Optional.of(
+                  "%s rejects ballot %d%s, because it has promised ballot %d"
+                      .formatted(
+                          run.laneName(vote.acceptor()),
+                          vote.ballot(),
+                          Protocol.of(run).logTerms().orElseThrow().positionSuffix(vote.instance()),
+                          promised));
+        });
   }
 
   /** Says what the servers that crash in the chapter lose. */

@@ -36,8 +36,16 @@ public record ChapterText(
     Optional<Clause> progress = takeProgress(remainder, clauses, faults, waiting);
 
     Optional<String> cause =
-        new ChapterCauses(run, chapter, chapters).best().or(waiting::beforeElection);
-    Optional<String> messages = MessageFaults.in(chapter.span(), run).describe();
+        new ChapterCauses(run, chapter, chapters)
+            .best()
+            .or(waiting::beforeElection)
+            .or(() -> takeStateClause(remainder))
+            .or(() ->
+                clauses
+                    .answersToScript()
+                    .filter(answers -> !progress.equals(Optional.of(answers)))
+                    .map(Clause::text));
+    Optional<String> messages = MessageFaults.in(chapter.span(), run).describe(run);
     List<String> rest = new ArrayList<>(remainder.stream().map(Clause::text).toList());
     cause.flatMap(_ -> messages).ifPresent(rest::add);
     return new ChapterText(
@@ -71,6 +79,17 @@ public record ChapterText(
     }
     clauses.removeFirst();
     return Optional.of(both);
+  }
+
+  /** A change of the servers' state is on the slide, so it needs more than the footer. */
+  private static Optional<String> takeStateClause(List<Clause> clauses) {
+    Optional<Clause> visible =
+        clauses.stream()
+            .filter(clause ->
+                clause.topic() == Clause.Topic.STATE || clause.topic() == Clause.Topic.CLEAN_UP)
+            .findFirst();
+    visible.ifPresent(clauses::remove);
+    return visible.map(Clause::text);
   }
 
   /** A completed operation. A sharded service's numbers would mean nothing without its handout. */

@@ -16,15 +16,17 @@ import paxoslab.visualizer.playback.Timeline;
  *
  * @param late the messages that arrive after their sender has stopped waiting for the call
  */
-record MessageFaults(int lost, int duplicated, int late) {
+record MessageFaults(List<Arrow> lost, int duplicated, int late) {
   static MessageFaults in(EventSpan span, Timeline run) {
 
-    int lost = 0;
+    List<Arrow> lost = new ArrayList<>();
     int duplicated = 0;
     int late = 0;
     for (int event = span.first(); event <= span.last(); event++) {
       if (run.event(event) instanceof TraceEvent.Drop drop) {
-        lost += drop.why() == TraceEvent.Why.LOSS ? 1 : 0;
+        if (drop.why() == TraceEvent.Why.LOSS) {
+          arrivingAt(event, run).findFirst().ifPresent(lost::add);
+        }
         late += drop.why() == TraceEvent.Why.LATE && !answersFaultyRequest(event, run) ? 1 : 0;
       } else if (run.event(event) instanceof TraceEvent.Deliver) {
         for (Arrow request : arrivingAt(event, run).toList()) {
@@ -58,20 +60,32 @@ record MessageFaults(int lost, int duplicated, int late) {
         && arrivingAt(arrival, run).anyMatch(request -> request.copy() || isLate(request, run));
   }
 
-  /** Such as {@code 6 messages are lost and 2 late}; empty if there are none. */
-  Optional<String> describe() {
+  /** Such as {@code 6 messages are lost and 2 duplicated}; empty if there are none. */
+  Optional<String> describe(Timeline run) {
     List<String> counts = new ArrayList<>();
-    addCount(counts, lost, "lost");
+    if (lost.size() == 1) {
+      counts.add(nameOf(lost.getFirst(), run) + " is lost");
+    } else {
+      addCount(counts, lost.size(), "lost");
+    }
     addCount(counts, duplicated, "duplicated");
-    addCount(counts, late, "late");
+    addCount(counts, late, "delayed past the timeout");
     return counts.isEmpty() ? Optional.empty() : Optional.of(Phrases.joinWithAnd(counts));
   }
 
-  private static void addCount(List<String> counts, int count, String adjective) {
-    if (count > 0 && counts.isEmpty()) {
+  private void addCount(List<String> counts, int count, String adjective) {
+    if (count > 0 && (counts.isEmpty() || lost.size() == 1)) {
       counts.add(Phrases.count(count, "message") + (count == 1 ? " is " : " are ") + adjective);
     } else if (count > 0) {
       counts.add(String.format(Locale.ROOT, "%,d %s", count, adjective));
     }
+  }
+
+  private static String nameOf(Arrow message, Timeline run) {
+    return "a %s from %s to %s"
+        .formatted(
+            message.kind() == Arrow.Kind.REPLY ? "reply" : "request",
+            run.laneName(message.from()),
+            run.laneName(message.to()));
   }
 }

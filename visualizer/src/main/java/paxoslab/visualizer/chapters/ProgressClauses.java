@@ -152,7 +152,8 @@ final class ProgressClauses {
 
     if (changes.size() == 1 && run.isPaxosAlone()) {
       StateChange.Chosen only = changes.getFirst();
-      return ValueLabel.of(chosenValue(only, run), run)
+      return "the value "
+          + ValueLabel.of(chosenValue(only, run), run)
           + " is chosen"
           + terms.positionSuffix(only.position());
     }
@@ -207,14 +208,7 @@ final class ProgressClauses {
 
   /** A clause on how the real acceptors answer the proposers that the test acts as. */
   Optional<Clause> answersToScript() {
-    List<Vote> votes =
-        IntStream.rangeClosed(chapter.span().first(), chapter.span().last())
-            .mapToObj(Votes.of(run)::at)
-            .filter(vote ->
-                vote != null
-                    && run.isScripted(vote.index(), vote.proposer())
-                    && !run.isScripted(vote.index(), vote.acceptor()))
-            .toList();
+    List<Vote> votes = votesForScript(chapter, run);
     if (votes.isEmpty()) {
       return Optional.empty();
     }
@@ -228,6 +222,16 @@ final class ProgressClauses {
                 .formatted(subject(acceptors, "rejects", "reject"), rejected, requests);
     Vote last = votes.stream().filter(vote -> rejected == 0 || !vote.granted()).toList().getLast();
     return Optional.of(new Clause(text, Topic.RIVALRY, last.index(), List.of(last.instance())));
+  }
+
+  static List<Vote> votesForScript(Chapter chapter, Timeline run) {
+    return IntStream.rangeClosed(chapter.span().first(), chapter.span().last())
+        .mapToObj(Votes.of(run)::at)
+        .filter(vote ->
+            vote != null
+                && run.isScripted(vote.index(), vote.proposer())
+                && !run.isScripted(vote.index(), vote.acceptor()))
+        .toList();
   }
 
   private String overwrites(List<StateChange.Overwritten> changes) {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -72,7 +73,7 @@ final class WaitingClauses {
       return run.trace().header().groups().stream()
           .filter(group -> hasNoMajority(group.nodes(), faults))
           .findFirst()
-          .map(group -> group.name() + " has no majority");
+          .map(group -> GroupLanes.titleOf(group, run) + " has no majority");
     }
     boolean needsMajority = Protocol.of(run).logTerms().isPresent();
     if (needsMajority && hasNoMajority(run.peerLanes(), faults)) {
@@ -120,8 +121,7 @@ final class WaitingClauses {
 
   private List<Integer> waitingClients(int event) {
     return Operations.of(run).all().stream()
-        .filter(operation ->
-            operation.call() <= event && (operation.isPending() || operation.result() > event))
+        .filter(operation -> operation.isWaitingAfter(event))
         .map(TimelineOperation::client)
         .distinct()
         .sorted()

@@ -19,7 +19,15 @@ import paxoslab.visualizer.playback.state.ServerTable;
 
 /** Finds the majority that mattered in a chapter: a new leader's voters, or else a value's. */
 record ChapterMajority(Timeline run, Chapter chapter, Theme theme) {
-  Optional<MajorityBand> band() {
+  /**
+   * A majority.
+   *
+   * @param isParted true if a later partition parts its servers. They then get no band on the ring,
+   *     because they would seem to have agreed across the partition
+   */
+  record Found(MajorityBand band, boolean isParted) {}
+
+  Optional<Found> find() {
     return chapter.changes(StateChange.Elected.class).reversed().stream()
         .findFirst()
         .flatMap(this::voters)
@@ -29,7 +37,7 @@ record ChapterMajority(Timeline run, Chapter chapter, Theme theme) {
                 .flatMap(this::holders));
   }
 
-  private Optional<MajorityBand> voters(StateChange.Elected election) {
+  private Optional<Found> voters(StateChange.Elected election) {
     Roles.Role role = election.role();
     for (int event = election.event(); event >= 0; event--) {
       if (run.event(event) instanceof TraceEvent.Send request
@@ -45,6 +53,7 @@ record ChapterMajority(Timeline run, Chapter chapter, Theme theme) {
         String leader = run.laneName(election.server());
         return bandOf(
             voters,
+            election.event(),
             theme.prepare(),
             "%s won %s %d".formatted(leader, role.epochName(), role.epoch()),
             Protocol.of(run).hasPhases() ? "promised" : "voted for " + leader);
@@ -53,7 +62,7 @@ record ChapterMajority(Timeline run, Chapter chapter, Theme theme) {
     return Optional.empty();
   }
 
-  private Optional<MajorityBand> holders(StateChange.Chosen choice) {
+  private Optional<Found> holders(StateChange.Chosen choice) {
     Protocol protocol = Protocol.of(run);
     LogTerms terms = protocol.logTerms().orElseThrow();
     String position = terms.describePosition(choice.position());
@@ -68,6 +77,7 @@ record ChapterMajority(Timeline run, Chapter chapter, Theme theme) {
           .flatMap(votes ->
               bandOf(
                   votes.members().stream(),
+                  votes.index(),
                   theme.decided(),
                   claim,
                   "accepted it" + (run.hasBallots() ? " at ballot " + votes.ballot() : "")));
@@ -80,29 +90,32 @@ record ChapterMajority(Timeline run, Chapter chapter, Theme theme) {
             .filter(server ->
                 term >= 0
                     && protocol.logCell(choice.event(), server, choice.position()).epoch() == term);
-    return bandOf(holders, theme.decided(), claim, "had stored it");
+    return bandOf(holders, choice.event(), theme.decided(), claim, "had stored it");
   }
 
-  /**
-   * Empty for fewer than a majority, which a bug or an unseen vote can leave. Empty too if a later
-   * partition parts the servers, because they would seem to have agreed across it.
-   */
-  private Optional<MajorityBand> bandOf(
-      Stream<Integer> servers, int colour, String claim, String predicate) {
+  /** Empty for fewer than a majority, which a bug or an unseen vote can leave. */
+  private Optional<Found> bandOf(
+      Stream<Integer> servers, int event, int colour, String claim, String predicate) {
     List<Integer> members = servers.distinct().sorted().toList();
+    boolean isParted = areParted(members, chapter.span().last());
+    if (2 * members.size() <= run.peerLanes().size() || (isParted && areParted(members, event))) {
+      return Optional.empty();
+    }
     String evidence = MajorityBand.names(members, run) + " " + predicate;
-    ActiveFaults faults = run.faultsAfter(chapter.span().last());
-    boolean areParted =
-        members.stream()
-            .anyMatch(from ->
-                members.stream()
-                    .anyMatch(to ->
-                        !faults.isDown(from)
-                            && !faults.isDown(to)
-                            && faults.drops(from, to, /* isRequest= */ true)
-                            && !faults.isDeaf(to)));
-    return 2 * members.size() > run.peerLanes().size() && !areParted
-        ? Optional.of(new MajorityBand(members, colour, claim, evidence))
-        : Optional.empty();
+    String when = isParted ? ", before this partition" : "";
+    return Optional.of(
+        new Found(new MajorityBand(members, colour, claim + when, evidence), isParted));
+  }
+
+  private boolean areParted(List<Integer> members, int event) {
+    ActiveFaults faults = run.faultsAfter(event);
+    return members.stream()
+        .anyMatch(from ->
+            members.stream()
+                .anyMatch(to ->
+                    !faults.isDown(from)
+                        && !faults.isDown(to)
+                        && faults.drops(from, to, /* isRequest= */ true)
+                        && !faults.isDeaf(to)));
   }
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Header;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.chapters.Chapter;
 import paxoslab.visualizer.chapters.ChapterText;
@@ -72,14 +73,17 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
                 top + 4,
                 width - ringArea.right() - 2 * MARGIN,
                 height - 8);
-    Optional<MajorityBand> majority = new ChapterMajority(run, chapter, pen.theme).band();
-    drawPanel(panel, majority, pen);
+    Optional<ChapterMajority.Found> majority = new ChapterMajority(run, chapter, pen.theme).find();
+    drawPanel(panel, majority.map(ChapterMajority.Found::band), pen);
 
     Ring ring = Ring.ofServers(run, ringArea);
     PlaybackMoment now = new PlaybackMoment(run.time(last()), last());
     NodeMarks servers = new NodeMarks(run, now, instance(), servers(), ring, pen);
     servers.drawLinks();
-    majority.ifPresent(band -> band.draw(ring, pen, /* layer= */ 0));
+    majority
+        .filter(found -> !found.isParted())
+        .ifPresent(found -> found.band().draw(ring, pen, /* layer= */ 0));
+    drawGroupTitles(ring, pen);
     servers.drawServersAtRest();
     failure()
         .map(Finding::peer)
@@ -94,7 +98,10 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
   public String description() {
     List<String> majority =
         new ChapterMajority(run, chapter, Theme.DARK)
-            .band().stream().map(band -> band.claim() + ": " + band.evidence()).toList();
+            .find().stream()
+                .map(ChapterMajority.Found::band)
+                .map(band -> band.claim() + ": " + band.evidence())
+                .toList();
     return text().remark().map(remark -> remark + ". ").orElse("")
         + new RingDescription(run, last(), servers()).describe(majority);
   }
@@ -110,6 +117,15 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
   /** The violation that ends the run, on the last chapter's slide. */
   private Optional<Finding> failure() {
     return run.trace().failure().filter(_ -> last() == run.size() - 1);
+  }
+
+  private void drawGroupTitles(Ring ring, Pen pen) {
+    for (Header.Group group : run.trace().header().groups()) {
+      if (run.trace().header().groups().size() > 1) {
+        Point middle = ring.middleOf(group.nodes());
+        pen.text(GroupLanes.titleOf(group, run), middle, Pen.TEXT, pen.theme.text(), Pen.CENTRE);
+      }
+    }
   }
 
   /** A line below the sentence: how the test fails, or else what explains the chapter. */

@@ -121,7 +121,7 @@ final class Ring {
     List<Point> unscaled = new ArrayList<>();
     for (int server : servers) {
       List<Integer> members = groupOf(server, run);
-      Point centre = onRing(new Point(0, 0), 1, groups.indexOf(run.group(server)), groups.size());
+      Point centre = centreOfGroup(groups.indexOf(run.group(server)), groups.size());
       unscaled.add(onRing(centre, GROUP_RADIUS, members.indexOf(server), members.size()));
     }
     double margin = serverRadius + CAPTION_MARGIN;
@@ -135,6 +135,13 @@ final class Ring {
               stretch(point.x(), xs, area.x() + indent + sideMargin, area.right() - sideMargin),
               stretch(point.y(), ys, area.y() + margin, area.bottom() - margin));
     }
+  }
+
+  /** Four groups form two rows, because on a ring their corners would interlock. */
+  private static Point centreOfGroup(int index, int count) {
+    return count == 4
+        ? new Point(index % 2 == 0 ? -0.8 : 0.8, index < 2 ? -0.8 : 0.8)
+        : onRing(new Point(0, 0), 1, index, count);
   }
 
   /**

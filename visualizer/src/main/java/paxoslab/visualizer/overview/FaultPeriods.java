@@ -1,6 +1,7 @@
 package paxoslab.visualizer.overview;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -18,19 +19,8 @@ import paxoslab.visualizer.playback.Timeline;
 
 /** Turns a run's faults into the bars of the overview. */
 final class FaultPeriods {
-  /**
-   * A fault holds from its start up to, but not including, its end.
-   *
-   * @param servers the sides of a partition, or the one faulty server; empty for a link
-   */
-  private record Period(
-      Kind kind,
-      int lane,
-      int start,
-      int end,
-      String label,
-      String brief,
-      List<List<Integer>> servers) {}
+  /** A fault holds from its start up to, but not including, its end. */
+  private record Period(Kind kind, int lane, int start, int end, String label, String brief) {}
 
   private final Timeline run;
   private final List<Period> periods = new ArrayList<>();
@@ -41,42 +31,24 @@ final class FaultPeriods {
     addNodeFaults(Kind.PAUSED, InjectedFault.Pause.class);
     addNodeFaults(Kind.DEAF, InjectedFault.Deafness.class);
     for (Cut cut : run.cuts()) {
-      List<List<Integer>> servers =
-          cut.withLonePeers(run).groups().stream()
-              .map(side -> side.stream().filter(lane -> !run.isClient(lane)).toList())
-              .filter(side -> !side.isEmpty())
-              .toList();
-      add(
-          Kind.PARTITION,
-          cut.fault(),
-          describe(cut, _ -> true),
-          describeBriefly(cut),
-          servers.size() > 1 ? servers : List.of());
+      add(Kind.PARTITION, cut.fault(), describe(cut, _ -> true), describeBriefly(cut));
     }
     for (InjectedFault.Clog clog : run.faults().all(InjectedFault.Clog.class)) {
       String link = run.laneName(clog.from()) + "→" + run.laneName(clog.to());
-      add(Kind.CLOGGED, clog, link, link, List.of());
+      add(Kind.CLOGGED, clog, link, link);
     }
   }
 
   private void addNodeFaults(Kind kind, Class<? extends InjectedFault> type) {
     for (InjectedFault fault : run.faults().all(type)) {
       String name = run.laneName(fault.start().peer());
-      add(kind, fault, name, name, List.of(List.of(fault.start().peer())));
+      add(kind, fault, name, name);
     }
   }
 
-  private void add(
-      Kind kind, InjectedFault fault, String label, String brief, List<List<Integer>> servers) {
+  private void add(Kind kind, InjectedFault fault, String label, String brief) {
     periods.add(
-        new Period(
-            kind,
-            fault.start().peer(),
-            run.startOf(fault),
-            run.endOf(fault),
-            label,
-            brief,
-            servers));
+        new Period(kind, fault.start().peer(), run.startOf(fault), run.endOf(fault), label, brief));
   }
 
   private String describe(Cut cut, Predicate<Integer> isListed) {
@@ -96,7 +68,15 @@ final class FaultPeriods {
     if (cut.links() instanceof NetworkCut.OneWay link) {
       return "no " + run.laneName(link.from()) + "→" + run.laneName(link.to());
     }
-    return describe(cut, lane -> !run.isClient(lane));
+    List<List<Integer>> sides =
+        cut.withLonePeers(run).groups().stream()
+            .map(side -> side.stream().filter(lane -> !run.isClient(lane)).sorted().toList())
+            .filter(side -> !side.isEmpty())
+            .sorted(Comparator.comparingInt(List::size))
+            .toList();
+    return sides.size() == 2 && sides.getFirst().size() == 1
+        ? run.laneName(sides.getFirst().getFirst()) + " alone"
+        : describe(cut, lane -> !run.isClient(lane));
   }
 
   List<RowItem> ofNode(int lane) {
@@ -136,30 +116,15 @@ final class FaultPeriods {
     return items;
   }
 
-  /** The texts for a bar, the longest first. The last ones name servers by their numbers. */
-  private String[] labels(List<Period> holding) {
-    String spaced = join(holding, period -> numbers(period, " "), " ");
-    // Without spaces, numbers of two digits would be ambiguous.
-    String tight =
-        run.peerLanes().size() > 10 ? spaced : join(holding, period -> numbers(period, ""), "");
-    return Stream.of(
-            join(holding, Period::label, ", "), join(holding, Period::brief, ", "), spaced, tight)
+  /** The texts for a bar, the longest first. */
+  private static String[] labels(List<Period> holding) {
+    return Stream.of(join(holding, Period::label), join(holding, Period::brief))
         .distinct()
         .toArray(String[]::new);
   }
 
-  private static String numbers(Period period, String space) {
-    return period.servers.isEmpty()
-        ? period.brief
-        : period.servers.stream()
-            .map(side ->
-                side.stream().sorted().map(String::valueOf).collect(Collectors.joining(space)))
-            .collect(Collectors.joining(space + "|" + space));
-  }
-
-  private static String join(
-      List<Period> periods, Function<Period, String> label, String separator) {
-    return periods.stream().map(label).distinct().sorted().collect(Collectors.joining(separator));
+  private static String join(List<Period> periods, Function<Period, String> label) {
+    return periods.stream().map(label).distinct().sorted().collect(Collectors.joining(", "));
   }
 
   private RowItem item(Kind kind, int start, int end, String... labels) {

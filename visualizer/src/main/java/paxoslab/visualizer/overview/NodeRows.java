@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import paxoslab.visualizer.chapters.ChapterText;
 import paxoslab.visualizer.overview.RowItem.Kind;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
@@ -71,7 +72,7 @@ final class NodeRows {
         Kind.OPERATION,
         operation.call(),
         operation.result(),
-        operation.textWithResult(run),
+        ChapterText.labelOf(operation, run),
         call,
         operation.verb());
   }

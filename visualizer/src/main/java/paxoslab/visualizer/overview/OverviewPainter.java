@@ -122,17 +122,20 @@ final class OverviewPainter {
       if (isLabelled || item.kind() != Kind.PARTITION) {
         countPartitions(boxes.subList(firstUnlabelled, i));
         firstUnlabelled = i + 1;
+      } else if (i > 0 && box.x() > boxes.get(i - 1).right() + 1) {
+        countPartitions(boxes.subList(firstUnlabelled, i));
+        firstUnlabelled = i;
       }
     }
     countPartitions(boxes.subList(firstUnlabelled, boxes.size()));
   }
 
-  /** Neighbouring partitions that are too narrow for their sides share a label. */
+  /** Partitions without a gap between them that are too narrow for their sides share a label. */
   private void countPartitions(List<Box> bars) {
     if (bars.size() > 1) {
       Box first = bars.getFirst();
       Box all = new Box(first.x(), first.y(), bars.getLast().right() - first.x(), first.height());
-      symbols.label(Kind.PARTITION, List.of(bars.size() + " partitions", bars.size() + "×"), all);
+      symbols.label(Kind.PARTITION, List.of(bars.size() + " partitions"), all);
     }
   }
 

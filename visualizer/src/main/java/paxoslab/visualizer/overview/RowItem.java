@@ -19,7 +19,7 @@ record RowItem(Kind kind, int start, int end, int epoch, List<String> labels) {
     CLOGGED("clogged"),
     FOLLOWER("not leading"),
     LEADER("leading"),
-    HELD("held, until a handover is acknowledged"),
+    HELD("held by the group"),
     DEAF("deaf"),
     PAUSED("paused"),
     CRASHED("crashed"),

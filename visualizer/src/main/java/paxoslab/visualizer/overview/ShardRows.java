@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import paxoslab.trace.Header;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.ShardHistory;
@@ -19,9 +20,8 @@ final class ShardRows {
     ShardHistory history = ShardHistory.ofGroups(run);
     List<OverviewRow> rows = new ArrayList<>();
     for (int group = 0; group < history.groups().size(); group++) {
-      rows.add(
-          new OverviewRow(
-              history.groups().get(group).name(), -1, holdings(group, history, run), List.of()));
+      String title = GroupLanes.titleOf(history.groups().get(group), run);
+      rows.add(new OverviewRow(title, -1, holdings(group, history, run), List.of()));
     }
     for (Header.Group group : history.groups()) {
       List<RowItem> replies =
@@ -29,7 +29,8 @@ final class ShardRows {
               .filter(index -> run.answersClient(index) && group.nodes().contains(run.lane(index)))
               .mapToObj(index -> NodeRows.reply(index, run))
               .toList();
-      rows.add(new OverviewRow(group.name() + " replies", -1, replies, List.of()));
+      rows.add(
+          new OverviewRow(GroupLanes.titleOf(group, run) + " replies", -1, replies, List.of()));
     }
     rows.removeIf(row -> row.items().isEmpty());
     return rows;

@@ -1,7 +1,11 @@
 package paxoslab.visualizer.playback;
 
+import java.util.List;
+import java.util.Locale;
 import paxoslab.lab.Lab;
+import paxoslab.lab.Role;
 import paxoslab.topology.ActiveFaults;
+import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 
 /**
@@ -46,5 +50,23 @@ public final class GroupLanes {
   public static boolean splitsGroup(Cut cut, Timeline run) {
     int[] sides = cut.sides(run);
     return run.peerLanes().stream().anyMatch(lane -> sides[lane] != sides[laneOf(lane, run)]);
+  }
+
+  /**
+   * Names a group for a viewer who hasn't read the handout. The only group of its kind has the name
+   * of its class, as in {@code master}. Any other has its own, as in {@code group g1}.
+   */
+  public static String titleOf(Header.Group group, Timeline run) {
+    int position = run.trace().header().groups().indexOf(group);
+    for (Role role : run.lab().map(Lab::servers).orElse(List.of())) {
+      if (position == 0 && role.count() == 1) {
+        String kind = role.className().replaceFirst("(?<=.)Server$", "");
+        return kind.replaceAll("(?<=.)(?=\\p{Lu})", " ").toLowerCase(Locale.ROOT);
+      } else if (role.count() == 0 || position < role.count()) {
+        break;
+      }
+      position -= role.count();
+    }
+    return "group " + group.name();
   }
 }

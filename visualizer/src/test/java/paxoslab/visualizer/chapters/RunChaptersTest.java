@@ -14,14 +14,19 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import paxoslab.topology.InjectedFault;
+import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.ShardAssignments;
+import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.sample.RecordedRuns;
 import paxoslab.visualizer.steps.Steps;
 
@@ -64,8 +69,7 @@ class RunChaptersTest {
       next = chapter.span().last() + 1;
       List<TraceEvent> events = run.trace().events().subList(chapter.span().first(), next);
       ChapterText text = RunChapters.of(run).text(chapter);
-      String said =
-          (text.sentence() + "; " + String.join("; ", text.remainder())).toLowerCase(Locale.ROOT);
+      String said = everythingIn(text);
 
       checkOperations(said, events);
       checkLosses(said, events);
@@ -79,6 +83,12 @@ class RunChaptersTest {
     }
     assertThat(next).isEqualTo(run.size());
     checkChoices(chapters, run);
+  }
+
+  private static String everythingIn(ChapterText text) {
+    return String.join(
+            "; ", text.sentence(), text.remark().orElse(""), String.join("; ", text.remainder()))
+        .toLowerCase(Locale.ROOT);
   }
 
   private static void checkOperations(String said, List<TraceEvent> events) {
@@ -96,9 +106,9 @@ class RunChaptersTest {
             .filter(
                 event -> event instanceof TraceEvent.Drop drop && drop.why() == TraceEvent.Why.LOSS)
             .count();
-    assertThat(said.matches(".*\\b" + losses + " messages? (is|are) lost.*"))
-        .as(said)
-        .isEqualTo(losses > 0);
+    String subject =
+        losses == 1 ? "a (request|reply) from \\w+ to \\w+ is" : losses + " messages are";
+    assertThat(said.matches(".*\\b" + subject + " lost.*")).as(said).isEqualTo(losses > 0);
   }
 
   private static void checkCrashes(String said, List<TraceEvent> events, boolean beginsWithCrash) {
@@ -130,11 +140,7 @@ class RunChaptersTest {
         IntSummaryStatistics numbers =
             choices.stream().mapToInt(choice -> choice.position() + first).summaryStatistics();
         ChapterText text = RunChapters.of(run).text(chapter);
-        assertThat(
-                NUMBER
-                    .matcher(text.sentence() + text.remainder())
-                    .results()
-                    .map(MatchResult::group))
+        assertThat(NUMBER.matcher(everythingIn(text)).results().map(MatchResult::group))
             .contains(String.valueOf(numbers.getMin()), String.valueOf(numbers.getMax()));
       }
     }
@@ -157,6 +163,48 @@ class RunChaptersTest {
       byChapter
           .firstStepOf(chapter)
           .ifPresent(first -> assertThat(chapter.span().contains(byChapter.index(first))).isTrue());
+    }
+  }
+
+  /** Assignments come from the master's replies, and moves from the groups' own messages. */
+  @Test
+  void aShardMovesOnlyToTheGroupToWhichAnEarlierChapterAssignedIt() throws IOException {
+    Timeline run = RecordedRuns.open("W03");
+    List<String> groups = run.trace().header().groups().stream().map(Header.Group::name).toList();
+    Map<Integer, String> assigned = new HashMap<>();
+    int moved = 0;
+    for (Chapter chapter : RunChapters.of(run).all()) {
+      for (StateChange change : chapter.changes()) {
+        if (change instanceof StateChange.Assigned(_, ShardAssignments.Assignment assignment)) {
+          assignment
+              .changed()
+              .forEach(shard -> assigned.put(shard, assignment.owners().get(shard)));
+        } else if (change instanceof StateChange.Moved(_, ShardHistory.Move move)) {
+          assertThat(move.shards()).extracting(assigned::get).containsOnly(groups.get(move.to()));
+          moved++;
+        }
+      }
+    }
+    assertThat(moved).isPositive();
+  }
+
+  @Test
+  void aLaterElectionNamesTheServerThatTimedOut() throws IOException {
+    Timeline run = RecordedRuns.open("T26-911");
+    List<Chapter> withElections =
+        RunChapters.of(run).all().stream()
+            .filter(chapter -> !chapter.changes(StateChange.Elected.class).isEmpty())
+            .toList();
+
+    assertThat(withElections).hasSizeGreaterThan(1);
+    for (Chapter chapter : withElections.subList(1, withElections.size())) {
+      List<String> timedOut =
+          IntStream.rangeClosed(0, chapter.span().last())
+              .filter(ServerTable.ofReplication(run)::beginsElection)
+              .mapToObj(timer -> run.laneName(run.lane(timer)) + " timed out")
+              .toList();
+      assertThat(RunChapters.of(run).text(chapter).remark().orElseThrow())
+          .containsAnyOf(timedOut.toArray(String[]::new));
     }
   }
 }

@@ -56,8 +56,8 @@ class ChapterSlideTest {
       ActiveFaults faults = run.faultsAfter(chapter.span().last());
       List<Integer> members =
           new ChapterMajority(run, chapter, Theme.DARK)
-              .band()
-              .map(MajorityBand::members)
+              .find()
+              .map(found -> found.band().members())
               .orElse(List.of());
       if (chapter.changes(StateChange.OfFault.class).isEmpty()
           && faults.hasNetworkFault()

@@ -38,6 +38,11 @@ public record TimelineOperation(
     return result < 0;
   }
 
+  /** True if it has been called, and hasn't returned, right after an event. */
+  public boolean isWaitingAfter(int event) {
+    return call <= event && (isPending() || result > event);
+  }
+
   /** True if a violation says that its result is wrong. */
   public boolean isWrong(Timeline run) {
     return !isPending()
