@@ -87,7 +87,7 @@ final class ChapterCauses {
             ? "after the leader %s crashed, %s timed out".formatted(leader, candidate)
             : "%s timed out waiting for the leader %s".formatted(candidate, leader);
     if (!hasCrashed && run.lane(timer) == previous.server()) {
-      cause = "after stepping down, %s timed out".formatted(candidate);
+      cause = "after losing its lead, %s timed out".formatted(candidate);
     }
     boolean wins = run.lane(timer) == next.server() && asked.epoch() == next.role().epoch();
     return cause + (wins ? " and began this election" : ", but its attempt failed");

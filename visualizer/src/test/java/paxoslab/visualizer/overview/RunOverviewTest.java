@@ -288,10 +288,10 @@ class RunOverviewTest {
                                 .formatted(
                                     row.name(), bar.labels().get(1), bar.start(), bar.end()))))
         .containsExactly(
-            "g1 0–9 from 0 to 478",
-            "g1 5–9 from 478 to 1341",
-            "g1 0–9 from 1341 to 1955",
-            "g2 0–4 from 478 to 1341");
+            "group g1 0–9 from 0 to 478",
+            "group g1 5–9 from 478 to 1341",
+            "group g1 0–9 from 1341 to 1955",
+            "group g2 0–4 from 478 to 1341");
   }
 
   @Test
