@@ -85,6 +85,11 @@ public record Bundle(
       if (isHandedOut(path, untaught)) {
         byte[] content = Files.readAllBytes(root.resolve(path));
         files.put(StudentTree.placeOf(path), project.adapt(path, content));
+        if (path.equals(Changelog.NAME)) {
+          Changelog.upgradeSteps(FileTexts.decode(content))
+              .ifPresent(steps ->
+                  files.put(Changelog.UPGRADE_STEPS, steps.getBytes(StandardCharsets.UTF_8)));
+        }
       } else if (!JarKind.isPacked(path)) {
         leftOut.add(part(path));
       }

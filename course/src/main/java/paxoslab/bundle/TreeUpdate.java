@@ -330,7 +330,7 @@ public final class TreeUpdate {
     }
     plannedFiles.put(path, Optional.of(content));
     recordFate(current.isPresent() ? Fate.CHANGED : Fate.ADDED, path);
-    if (path.equals(Changelog.NAME)) {
+    if (Changelog.hasNews(path)) {
       news.addAll(Changelog.newEntries(current.orElse(new byte[0]), content));
     }
   }

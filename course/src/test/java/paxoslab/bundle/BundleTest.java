@@ -143,6 +143,25 @@ class BundleTest {
   }
 
   @Test
+  void upgradeStepsAreOnlyInAHiddenFile() throws IOException {
+    String corrections = "# Changelog\n\n## For students\n\nB05 is fairer.\n\n";
+    tree.put(
+        "CHANGELOG.md",
+        corrections
+            + "## For students who upgrade\n\n- Name the lab.\n\n## For instructors\nExam\n");
+
+    Map<String, byte[]> files = bundle().contents();
+
+    assertThat(files.keySet())
+        .filteredOn(path -> FileTexts.decode(files.get(path)).contains("Name the lab"))
+        .containsExactly(".lab-upgrade.md");
+    assertThat(FileTexts.decode(files.get(".lab-upgrade.md"))).doesNotContain("B05", "Exam");
+
+    tree.put("CHANGELOG.md", corrections);
+    assertThat(bundle().files()).doesNotContain(".lab-upgrade.md");
+  }
+
+  @Test
   void ofTheDocsPicturesStudentsGetThoseOfTheChecksAlone() throws IOException {
     tree.put("docs/student/rules.md", "![picture](images/checks/stable.svg)");
     tree.put("docs/images/checks/stable.svg", "<svg/>");

@@ -97,7 +97,7 @@ public final class UpdateCommand extends LabCommand {
     out().println(headline.formatted(sourceName(update)));
     listChanges(update);
     if (!update.news().isEmpty()) {
-      out().println("New in CHANGELOG.md:");
+      out().println("New in this update:");
       update.news().forEach(entry -> printWrapped("  " + entry));
     }
     listReplaced(update);
