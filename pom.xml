@@ -325,6 +325,8 @@
         <inherited>false</inherited>
         <executions>
           <execution>
+            <!-- Eclipse and VS Code import a project with their own Maven, which can't be replaced. -->
+            <?m2e ignore?>
             <goals>
               <goal>enforce</goal>
             </goals>

@@ -215,6 +215,15 @@ class CourseFilesTest {
   }
 
   @Test
+  void slurmScriptGradesOneShardForEachTask() throws IOException {
+    List<String> script = Files.readAllLines(COURSE.resolve("grade.slurm"));
+
+    assertThat(script).contains("#SBATCH --array=1-8");
+    assertThat(script.getLast()).contains("--shard \"$SLURM_ARRAY_TASK_ID/8\"");
+    assertThat(COMMANDS.problem(script.getLast())).isEmpty();
+  }
+
+  @Test
   void indexLinksToEveryFileForInstructors() throws IOException {
     Markdown page = Markdown.read(COURSE.resolveSibling("README.md"));
 

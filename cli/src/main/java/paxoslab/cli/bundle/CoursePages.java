@@ -56,7 +56,7 @@ record CoursePages(String title, BundledCourse course) {
       ```
 
       {labs}
-      Your code must be Java 25. The simulator in this folder runs it on a network that loses, delays, duplicates and reorders
+      The simulator in this folder runs your code on a network that loses, delays, duplicates and reorders
       messages. It reports the first violated invariant, with a line of your code to look at. You can watch
       every run, and replay it exactly, also in a debugger.
 
