@@ -13,7 +13,6 @@ import paxoslab.visualizer.drawing.logs.LogTable;
 import paxoslab.visualizer.drawing.logs.NamedPositions;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.LogTerms;
-import paxoslab.visualizer.playback.protocol.NodeState.Cell;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
 
@@ -158,6 +157,7 @@ final class LaneLogs extends DiagramPainter {
               case DECIDED -> "filled cell: " + terms.finalLabel();
               case FORGOTTEN -> "grey entry: forgotten after done()";
               case BARE_EPOCH -> "number: " + terms.epochName();
+              case QUESTION_MARK -> StateColumns.UNKNOWN_NOTE;
               case UNDECIDED_GAP -> "dashed …: not all " + terms.finalLabel();
             });
       }
@@ -172,11 +172,6 @@ final class LaneLogs extends DiagramPainter {
       sketch.box(new Box(cell.x() + size, cell.bottom() - 2 * size, size, size), 1, theme.text());
       legend.note("square in a cell: proposing");
     }
-  }
-
-  boolean showsUnknown(int lane) {
-    return table.positions().stream()
-        .anyMatch(position -> protocol.logCell(index, lane, position).equals(Cell.UNKNOWN));
   }
 
   private void drawViolationFrame(Box place) {

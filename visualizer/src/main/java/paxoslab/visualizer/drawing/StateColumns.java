@@ -20,6 +20,8 @@ import paxoslab.visualizer.playback.state.StateTable;
  * such as its promise or its term, and then its log. Constants are pixels at scale 1.
  */
 final class StateColumns extends DiagramPainter {
+  static final String UNKNOWN_NOTE = StateTable.UNKNOWN + ": unknown";
+
   private static final double COLUMN_WIDTH = 72;
   private static final double DONE_COLUMN_WIDTH = 44;
 
@@ -118,10 +120,9 @@ final class StateColumns extends DiagramPainter {
     }
     if (logs != null && row.height() >= sketch.px(14)) {
       logs.drawRow(lane, y);
-      showsUnknown |= logs.showsUnknown(lane);
     }
     if (showsUnknown) {
-      legend.note(StateTable.UNKNOWN + ": unknown");
+      legend.note(UNKNOWN_NOTE);
     }
   }
 

@@ -36,11 +36,14 @@ record OpeningCaption(Timeline run) {
                     : Stream.empty())
             .distinct()
             .collect(Collectors.joining(", "));
+    List<String> sentences = new ArrayList<>();
     if (!scripted.isEmpty()) {
-      facts.add("the test acts as " + scripted);
+      sentences.add("The test acts as " + scripted);
     }
-    String past =
-        run.time(index) == 0 ? "At the start" : "After " + VirtualTime.format(run.time(index));
-    return facts.isEmpty() ? Optional.empty() : Optional.of(past + ", " + String.join("; ", facts));
+    if (!facts.isEmpty()) {
+      String moment = run.time(index) == 0 ? "the start" : VirtualTime.format(run.time(index));
+      sentences.add("At " + moment + ", " + String.join("; ", facts));
+    }
+    return sentences.stream().reduce((first, second) -> first + ". " + second);
   }
 }

@@ -136,6 +136,13 @@ final class LabFieldAudit extends FieldAudit {
           lane,
           snapshot + offset + 1,
           committed);
+      require(
+          !isCorrect || cell.decided() || snapshot + offset >= committed,
+          "only stored",
+          index,
+          lane,
+          snapshot + offset + 1,
+          committed);
     });
   }
 

@@ -71,6 +71,7 @@ final class PaxosFieldAudit extends FieldAudit {
       case Value.Sequence list ->
           list.items().stream().map(PaxosFieldAudit::content).collect(Collectors.joining());
       case Value.Text string -> letters(string.text());
+      case Value.Scalar(Double _), Value.Scalar(Float _) -> "";
       case Value.Scalar(Number number) -> letters(number.toString());
       default -> "";
     };

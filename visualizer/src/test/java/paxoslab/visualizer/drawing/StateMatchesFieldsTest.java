@@ -33,6 +33,7 @@ import paxoslab.store.Assignment;
 import paxoslab.trace.Trace;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
  * Cells, votes and tallies are inferred from a trace. This test compares them with the servers'
@@ -122,11 +123,21 @@ class StateMatchesFieldsTest {
     "A, tests/src/test/peers/learnearly, B09, 17548",
     "D, tests/src/test/durable/direct, P08, 49241",
     "counter, reference, Z09, 11893",
-    "kv, reference, J10, 88450"
+    "kv, reference, J10, 88450",
+    "raft, reference, T12, 671"
   })
   void aRunOfACorrectSolutionShowsItsFields(String lab, String solution, String test, long seed)
       throws DebugException {
     Subject.correct(lab, solution).check(test, seed);
+  }
+
+  @Test
+  void aSyncedVoteStaysKnownIfACrashUndoesOnlyTheWriteOfADuplicate() {
+    Subject subject = Subject.correct("D", "reference");
+    Timeline run = new Timeline(subject.run(subject.test("P09"), 8396));
+    int crash = run.where(TraceEvent.Kill.class::isInstance).nextSetBit(0);
+
+    assertThat(Protocol.of(run).logCell(crash, run.lane(crash), 0).text()).isEqualTo("a");
   }
 
   @Test
@@ -140,10 +151,13 @@ class StateMatchesFieldsTest {
     Subject.buggy(bug("paxos/store-applies-over-holes")).check("N07", 1);
   }
 
-  /** In W17 a crash loses a promise, and in W06 only a message shows that a server learns. */
+  /**
+   * In W17 a crash loses a promise, in W06 only a message shows that a server learns, and in W18 a
+   * crash undoes done().
+   */
   @Tag("nightly")
   @ParameterizedTest
-  @CsvSource({"W17, 52474", "W06, 43762"})
+  @CsvSource({"W17, 52474", "W06, 43762", "W18, 85619"})
   void thePeersBelowAServiceShowTheirFields(String test, long seed) throws DebugException {
     Subject.correct("shards", "reference").check(test, seed);
   }

@@ -39,6 +39,7 @@ public final class LogCells {
   private static final double MAX_TEXT_WIDTH = 112;
 
   private static final String FORGOTTEN = "forgotten";
+  private static final String UNKNOWN = "unknown";
 
   /** The things that a legend must explain once they are drawn. */
   public enum Symbol {
@@ -46,7 +47,8 @@ public final class LogCells {
     DECIDED,
     FORGOTTEN,
     BARE_EPOCH,
-    UNDECIDED_GAP
+    UNDECIDED_GAP,
+    QUESTION_MARK
   }
 
   final Timeline run;
@@ -125,7 +127,9 @@ public final class LogCells {
     int colour = theme.faint(new RunPalette(run, theme).cellInk(cell), down ? 0.4 : 1);
     if (cell.isEmpty()) {
       sketch.box(box, /* arc= */ 4, theme.panel());
-    } else if (cell.status() == Cell.Status.FORGOTTEN || cell.equals(Cell.UNKNOWN)) {
+    } else if (cell.equals(Cell.UNKNOWN)) {
+      drawUnknown(place);
+    } else if (cell.status() == Cell.Status.FORGOTTEN) {
       drawTinted(cell, place, theme.panel(), theme.second());
     } else if (cell.decided()) {
       if (cell.status() == Cell.Status.DECIDED) {
@@ -139,6 +143,18 @@ public final class LogCells {
       sketch.box(box.grown(-sketch.px(2)), /* arc= */ 2, theme.ground());
       drawText(cell, place, down ? theme.muted() : theme.text());
     }
+  }
+
+  private void drawUnknown(Box place) {
+    Box box = withoutMargin(place);
+    Font font = smallFont(place, /* bold= */ false);
+    boolean fits = sketch.width(UNKNOWN, font) <= box.width();
+    if (!fits) {
+      drawn.add(Symbol.QUESTION_MARK);
+    }
+    sketch.box(box, /* arc= */ 4, sketch.theme().panel());
+    sketch.centred(
+        box.centre(), fits ? UNKNOWN : Cell.UNKNOWN.text(), font, sketch.theme().second());
   }
 
   /** Draws the ellipsis for hidden cells, which says whether the server has learned them all. */

@@ -17,6 +17,7 @@ import paxoslab.visualizer.playback.ballots.LearnedDecision;
 import paxoslab.visualizer.playback.ballots.Proposers;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
+import paxoslab.wire.Value;
 
 /** The acceptors' state at every event, as their {@link Votes} and results show it. */
 public final class Acceptors {
@@ -147,25 +148,47 @@ public final class Acceptors {
 
   /** What a peer has told in a life that has ended says nothing of what it knows in the next. */
   private void forget(int crash) {
-    boolean saved = !ReconstructedDisks.of(timeline).at(crash, timeline.lane(crash)).isEmpty();
+    List<ReconstructedDisks.Entry> disk =
+        ReconstructedDisks.of(timeline).at(crash, timeline.lane(crash));
     for (Acceptor acceptor : states.keys()) {
       if (acceptor.peer() == timeline.lane(crash)) {
-        AcceptorState before = states.at(crash, acceptor);
-        AcceptorState next = saved ? AcceptorState.ON_DISK : AcceptorState.UNKNOWN;
-        // Without a violation, the disk has each acceptance whose write no crash undoes.
-        boolean isKept = saved && timeline.trace().findings().isEmpty() && !loses(acceptor, crash);
-        set(crash, acceptor, isKept ? next.accepted(before.na(), before.va()) : next);
+        set(
+            crash,
+            acceptor,
+            disk.isEmpty() ? AcceptorState.UNKNOWN : onDisk(acceptor, crash, disk));
       }
     }
   }
 
-  private boolean loses(Acceptor acceptor, int crash) {
+  private AcceptorState onDisk(Acceptor acceptor, int crash, List<ReconstructedDisks.Entry> disk) {
+    AcceptorState last = keptStates.at(crash, acceptor);
+    boolean hasNoVote = last.na() == AcceptorState.UNKNOWN.na();
+    boolean isDeleted =
+        isForgotten(crash - 1, acceptor.instance(), acceptor.peer())
+            && last.va() instanceof Value accepted
+            && disk.stream().noneMatch(file -> file.holds(accepted));
+    if (hasNoVote || isDeleted) {
+      return AcceptorState.ON_DISK.accepted(AcceptorState.UNKNOWN.na(), null);
+    }
+    // Without a violation, the disk has each acceptance whose write no crash undoes.
+    AcceptorState before = states.at(crash, acceptor);
+    return timeline.trace().findings().isEmpty() && !loses(acceptor, crash, disk)
+        ? AcceptorState.ON_DISK.accepted(before.na(), before.va())
+        : AcceptorState.ON_DISK;
+  }
+
+  private boolean loses(Acceptor acceptor, int crash, List<ReconstructedDisks.Entry> disk) {
     return Votes.of(timeline).grantsInForce(acceptor.instance(), acceptor.peer(), crash).stream()
         .filter(Vote::isAcceptance)
         .flatMapToInt(vote ->
             IntStream.range(vote.place(), vote.inferred() ? vote.place() + 1 : vote.index()))
         .filter(index -> timeline.lane(index) == acceptor.peer())
-        .anyMatch(index -> ReconstructedDisks.of(timeline).isUndone(timeline.event(index)));
+        .mapToObj(timeline::event)
+        .filter(ReconstructedDisks.of(timeline)::isUndone)
+        // A duplicate request may write again what is already durable.
+        .anyMatch(event ->
+            !(event instanceof TraceEvent.Disk write
+                && disk.stream().anyMatch(file -> file.isResultOf(write))));
   }
 
   /** The indexes of the events that changed the state of a peer's acceptor. */

@@ -51,8 +51,8 @@ public final class ForgettingTracker {
   private final ChangingValues<Integer, Integer> min = new ChangingValues<>(MIN_UNKNOWN);
 
   /**
-   * By lane, true if a peer has lost its memory since it last returned min(). Only a run without
-   * violations proves that the result still holds.
+   * By lane, true if a peer has lost its memory since it last returned min(). The result still
+   * holds only in a run without violations, unless the next one is lower.
    */
   private final ChangingValues<Integer, Boolean> isMinOutdated = new ChangingValues<>(false);
 
@@ -79,6 +79,18 @@ public final class ForgettingTracker {
         receivedNegativeDone.set(
             i, delivery.to(), announcement.seq() < 0 || receivedNegativeDone.at(i, delivery.to()));
       } else if (event instanceof TraceEvent.MinIs result) {
+        if (result.number() < min(i, result.peer())) {
+          // Below a service, a crash may undo done(), and the peer then has the instances again.
+          timeline
+              .last(
+                  i,
+                  result.peer(),
+                  earlier ->
+                      earlier instanceof TraceEvent.Kill
+                          || (earlier instanceof TraceEvent.MinIs && earlier.id() < result.id()))
+              .filter(TraceEvent.Kill.class::isInstance)
+              .ifPresent(crash -> isMinOutdated.set(crash.id(), result.peer(), true));
+        }
         min.set(i, result.peer(), result.number());
         isMinOutdated.set(i, result.peer(), false);
       } else if (event instanceof TraceEvent.Kill kill

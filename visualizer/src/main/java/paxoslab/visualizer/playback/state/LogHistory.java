@@ -265,12 +265,18 @@ public sealed class LogHistory permits SlotLog {
   /** Records that a server knows at least {@code count} entries to be committed. */
   void learnCommit(int index, int lane, int count) {
     highestCommitIndexes.merge(lane, count, Math::max);
+    raiseCommitIndex(index, lane, count);
+  }
+
+  /** The same for a leader's own commit, which is still news when it announces it. */
+  void raiseCommitIndex(int index, int lane, int count) {
     commitIndexes.set(index, lane, Math.max(count, commitIndex(index, lane)));
   }
 
   /**
    * Infers a commit from a server's reply to a client. If a majority has the operation's entry, the
-   * server has committed up to that entry. The reply shows nothing about later entries.
+   * server has committed up to that entry. An entry of an earlier term is committed only together
+   * with the first one of the server's own term.
    *
    * @param term the replying server's current term
    */
@@ -287,7 +293,13 @@ public sealed class LogHistory permits SlotLog {
     for (int position = 0; position < majorityLength; position++) {
       if (log.get(position).value() instanceof Value.Struct entry
           && RequestedOperation.id(entry).equals(Optional.of(operation))) {
-        learnCommit(index, lane, position + 1);
+        int earlierTerms =
+            (int)
+                log.stream()
+                    .skip(position)
+                    .takeWhile(later -> later.epoch() != NO_EPOCH && later.epoch() < term)
+                    .count();
+        learnCommit(index, lane, Math.min(majorityLength, position + earlierTerms + 1));
         return;
       }
     }

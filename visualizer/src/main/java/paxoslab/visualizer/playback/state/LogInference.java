@@ -7,10 +7,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.LabelTemplates;
-import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
@@ -20,7 +18,8 @@ import paxoslab.wire.Value;
  * Fills a {@link LogHistory} from the events of a run, for protocols such as Raft. A trace doesn't
  * show a server's memory, so its log comes from one of two sources. If {@link SavedLogs} recognizes
  * the log in the servers' disk writes, those are used. Otherwise a server is assumed to have the
- * entries that it sends or acknowledges. Commit indexes always come from messages.
+ * entries that it sends or acknowledges. Commit indexes come from messages, and {@link
+ * LeaderCommits} dates a leader's.
  *
  * <p>The lab declares which requests carry entries, with a template such as {@code log {entries}
  * after {prevLogIndex}, {leaderCommit} committed}. A <i>scripted</i> server is one that the test
@@ -38,6 +37,7 @@ final class LogInference {
 
   private final Timeline timeline;
   private final LogHistory log;
+  private final LeaderCommits leaderCommits;
 
   /**
    * For each type of request with entries, its template as matched by {@link
@@ -70,10 +70,19 @@ final class LogInference {
     this.templates = templates;
     this.snapshotFields = snapshotFields;
     Set<Value> sent = new HashSet<>();
-    RunIndex.eventsOfType(
-            templates.isEmpty() ? List.of() : timeline.trace().events(), TraceEvent.Send.class)
-        .flatMap(send -> Stream.ofNullable(entriesIn((Record) send.msg())))
-        .forEach(carried -> sent.addAll(carried.entries()));
+    this.leaderCommits = new LeaderCommits(timeline, log);
+    for (int index = 0; !templates.isEmpty() && index < timeline.size(); index++) {
+      SentEntries carried =
+          timeline.event(index) instanceof TraceEvent.Send send
+              ? entriesIn((Record) send.msg())
+              : null;
+      if (carried != null) {
+        sent.addAll(carried.entries());
+        if (carried.committed().isPresent()) {
+          leaderCommits.addAnnouncement(index, carried.committed().get());
+        }
+      }
+    }
     this.savedLogs =
         SavedLogs.of(
                 timeline, entryTypes, value -> snapshotLength(value).isPresent(), sent::contains)
@@ -104,6 +113,9 @@ final class LogInference {
       case TraceEvent.Reply reply when Replies.isOk(reply.msg()) -> onSuccessfulReply(index, reply);
       case TraceEvent.Disk write when write.op() == TraceEvent.DiskOp.WRITE ->
           onWrite(index, write);
+      case TraceEvent.Disk sync when sync.op() == TraceEvent.DiskOp.SYNCED ->
+          leaderCommits.onSynced(index, sync.peer(), sync.cause());
+      case TraceEvent.DeliverReply delivery -> onReplyDelivered(index, delivery);
       case TraceEvent.Kill kill when ReconstructedDisks.of(timeline).erasesMemory(index) ->
           onCrash(index, kill);
       case TraceEvent.Restart restart when !restart.memory() ->
@@ -123,6 +135,16 @@ final class LogInference {
       snapshotLength(Records.body((Record) send.msg()))
           .filter(count -> count > log.snapshotLength(index, sender))
           .ifPresent(count -> log.recordSnapshot(index, sender, count));
+    }
+  }
+
+  private void onReplyDelivered(int index, TraceEvent.DeliverReply delivery) {
+    int request = timeline.matter().requestIndex(index);
+    SentEntries sent = request < 0 ? null : entriesIn(timeline.carries(request));
+    Record reply = timeline.carries(timeline.sent(index));
+    if (sent != null && reply != null && Replies.isOk(reply)) {
+      leaderCommits.onAcknowledgement(
+          index, request, delivery.from(), sent.before() + sent.entries().size());
     }
   }
 
@@ -152,13 +174,32 @@ final class LogInference {
    */
   private void onEntriesDelivered(int index, TraceEvent.Deliver delivery) {
     SentEntries sent = entriesIn(timeline.carries(timeline.sent(index)));
-    if (sent != null && timeline.answer(index).filter(r -> Replies.isOk(r.msg())).isPresent()) {
+    if (sent != null
+        && timeline
+            .answer(index)
+            .map(reply -> Replies.isOk(reply.msg()))
+            .orElseGet(() -> mustAccept(index, delivery, sent))) {
       inferEntries(index, delivery.to(), delivery.from(), sent);
       // The server's entries beyond the request's last one may be stale.
       int end = sent.before() + sent.entries().size();
       sent.committed()
           .ifPresent(count -> log.learnCommit(index, delivery.to(), Math.min(count, end)));
     }
+  }
+
+  /** A crash may prevent the reply. A correct follower has accepted a request that fits its log. */
+  private boolean mustAccept(int index, TraceEvent.Deliver delivery, SentEntries sent) {
+    int follower = delivery.to();
+    if (!isFromDisk(follower) || !timeline.trace().findings().isEmpty()) {
+      return false;
+    }
+    Roles roles = Roles.of(timeline);
+    List<LogHistory.Entry> own = log.at(index, follower);
+    List<LogHistory.Entry> leaders = log.at(timeline.sent(index), delivery.from());
+    int previous = sent.before() - 1;
+    return roles.epochOfMessage(timeline.sent(index), timeline) >= roles.at(index, follower).epoch()
+        && previous < Math.min(own.size(), leaders.size())
+        && (previous < 0 || own.get(previous).equals(leaders.get(previous)));
   }
 
   private void onWrite(int index, TraceEvent.Disk write) {

@@ -57,6 +57,11 @@ public final class ReconstructedDisks {
       return unsynced == null ? durable : unsynced.value();
     }
 
+    /** True if the file durably has what a write puts there. */
+    boolean isResultOf(Disk write) {
+      return name.equals(write.name()) && Objects.equals(durable, write.value());
+    }
+
     /** True if the latest value equals or contains {@code part}. */
     boolean holds(Value part) {
       Value value = latest();
