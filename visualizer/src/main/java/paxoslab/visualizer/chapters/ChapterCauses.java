@@ -1,23 +1,18 @@
 package paxoslab.visualizer.chapters;
 
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import paxoslab.topology.InjectedFault;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.protocol.NodeState.Cell;
 import paxoslab.visualizer.playback.protocol.Protocol;
-import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Operations;
-import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.RequestedOperation;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
@@ -45,11 +40,13 @@ final class ChapterCauses {
 
   /** The remark that explains most. */
   Optional<String> best() {
+    ProposerCauses proposers = new ProposerCauses(run, chapter);
     return election()
         .or(this::repeatedRequests)
         .or(this::oldRequests)
-        .or(this::refusedScript)
-        .or(this::crashLosses);
+        .or(proposers::refusal)
+        .or(new CrashLosses(run, chapter)::describe)
+        .or(proposers::adoption);
   }
 
   /** Says who ended the previous leader's time, unless that leader has crashed. */
@@ -90,77 +87,10 @@ final class ChapterCauses {
       cause = "after losing its lead, %s timed out".formatted(candidate);
     }
     boolean wins = run.lane(timer) == next.server() && asked.epoch() == next.role().epoch();
-    return cause + (wins ? " and began this election" : ", but its attempt failed");
-  }
-
-  /** Says why a real acceptor rejects the last of the test's requests that it rejects. */
-  private Optional<String> refusedScript() {
-    return ProgressClauses.votesForScript(chapter, run).reversed().stream()
-        .filter(vote -> !vote.granted())
-        .findFirst()
-        .flatMap(vote -> {
-          int promised = Acceptors.of(run).at(vote.index(), vote.instance(), vote.acceptor()).np();
-          return promised <= vote.ballot()
-              ? Optional.empty()
-              : Optional.of(
-                  "%s rejects ballot %d%s, because it has promised ballot %d"
-                      .formatted(
-                          run.laneName(vote.acceptor()),
-                          vote.ballot(),
-                          Protocol.of(run).logTerms().orElseThrow().positionSuffix(vote.instance()),
-                          promised));
-        });
-  }
-
-  /** Says what the servers that crash in the chapter lose. */
-  private Optional<String> crashLosses() {
-    List<Integer> loseWrites = new ArrayList<>();
-    List<Integer> forget = new ArrayList<>();
-    ReconstructedDisks disks = ReconstructedDisks.of(run);
-    for (StateChange.FaultBegun change : chapter.changes(StateChange.FaultBegun.class)) {
-      int crash = change.event();
-      int server = run.lane(crash);
-      if (change.fault() instanceof InjectedFault.Crash && !run.isClient(server)) {
-        if (undoesWrite(crash, disks)) {
-          loseWrites.add(server);
-        }
-        if (decidedCells(crash, server) < decidedCells(crash - 1, server)) {
-          forget.add(server);
-        }
-      }
-    }
-    if (!loseWrites.isEmpty()) {
-      return Optional.of(
-          "in crashing, "
-              + subject(loseWrites, "loses", "lose")
-              + " writes that weren't synced yet");
-    }
-    return Protocol.of(run)
-        .logTerms()
-        .filter(_ -> !forget.isEmpty())
-        .map(terms ->
-            "in crashing, %s which %s are %s"
-                .formatted(
-                    subject(forget, "forgets", "forget"),
-                    terms.positionName().isEmpty() ? "values" : terms.pluralName(),
-                    terms.chosenLabel()));
-  }
-
-  private boolean undoesWrite(int crash, ReconstructedDisks disks) {
-    int server = run.lane(crash);
-    return disks.unsyncedCount(crash) > 0
-        && IntStream.range(run.lifeAt(crash, server) + 1, crash)
-            .anyMatch(event -> run.lane(event) == server && disks.isUndone(run.event(event)));
-  }
-
-  private long decidedCells(int event, int server) {
-    return run.hasGroups()
-        ? 0
-        : Protocol.of(run).log(event, server).stream().filter(Cell::decided).count();
-  }
-
-  private String subject(List<Integer> servers, String singular, String plural) {
-    return NodeNames.of(servers, run) + " " + (Set.copyOf(servers).size() == 1 ? singular : plural);
+    return cause
+        + (wins
+            ? " and began this election"
+            : ", and raised the %s without winning".formatted(asked.epochName()));
   }
 
   /** Says that requests arrive which left a second or more before. */
@@ -198,8 +128,8 @@ final class ChapterCauses {
                 ? ", and are rejected"
                 : ", and " + rejected + (rejected == 1 ? " is" : " are") + " rejected";
     return Optional.of(
-        "%d old requests arrive, up to %s late%s"
-            .formatted(old.size(), VirtualTime.format(age), fate));
+        "%d old %s arrive, up to %s late%s"
+            .formatted(old.size(), MessageFaults.nameOf(old, run), VirtualTime.format(age), fate));
   }
 
   /** Says that the newly chosen entries hold operations which are in the log already. */

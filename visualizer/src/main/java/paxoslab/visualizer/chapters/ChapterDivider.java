@@ -33,6 +33,9 @@ final class ChapterDivider {
   private static final double FAULT_CUT = 1.5;
   private static final double SCENARIO_CUT = 6;
 
+  /** A slide shows a majority best under the partition in which it formed. */
+  private static final double MAJORITY_BONUS = 2;
+
   /** A chapter in the making, in a linked list. */
   private static final class Draft {
     final int first;
@@ -42,6 +45,9 @@ final class ChapterDivider {
 
     /** The strength of the cut after it. */
     double cut;
+
+    /** True if a value is chosen, or a leader elected, after its last change of faults. */
+    boolean endsOnMajority;
 
     @Nullable Draft previous;
     @Nullable Draft next;
@@ -123,6 +129,8 @@ final class ChapterDivider {
       Draft draft = new Draft(previous == null ? 0 : previous.last + 1, last, strength);
       EventSpan span = new EventSpan(draft.first, last);
       for (StateChange change : changesIn(span)) {
+        draft.endsOnMajority |=
+            change instanceof StateChange.Chosen || change instanceof StateChange.Elected;
         draft.notableWeight += notableWeight(change);
         draft.routineChanges += notableWeight(change) > 0 ? 0 : 1;
       }
@@ -198,7 +206,8 @@ final class ChapterDivider {
   private void offerMerge(Draft left) {
     if (left.next != null) {
       left.version++;
-      merges.add(new Merge(left, left.version, left.cut * (left.weight() + left.next.weight())));
+      double strength = left.cut * (left.endsOnMajority ? MAJORITY_BONUS : 1);
+      merges.add(new Merge(left, left.version, strength * (left.weight() + left.next.weight())));
     }
   }
 
@@ -207,6 +216,7 @@ final class ChapterDivider {
     left.last = right.last;
     left.notableWeight += right.notableWeight;
     left.routineChanges += right.routineChanges;
+    left.endsOnMajority = right.endsOnMajority || (left.endsOnMajority && left.cut != FAULT_CUT);
     left.cut = right.cut;
     left.next = right.next;
     left.version++;

@@ -35,10 +35,14 @@ public record ChapterText(
     WaitingClauses waiting = new WaitingClauses(run, chapter);
     Optional<Clause> progress = takeProgress(remainder, clauses, faults, waiting);
 
+    boolean isAboutRivals =
+        progress.filter(clause -> clause.topic() == Clause.Topic.RIVALRY).isPresent();
     Optional<String> cause =
         new ChapterCauses(run, chapter, chapters)
             .best()
             .or(waiting::beforeElection)
+            .or(faults::sequence)
+            .or(() -> waiting.messageUnderWay().filter(_ -> isAboutRivals))
             .or(() -> takeStateClause(remainder))
             .or(() ->
                 clauses
@@ -53,7 +57,7 @@ public record ChapterText(
         cause.or(() -> messages).map(Wording::asHeadline),
         List.copyOf(rest),
         progress.map(Clause::positions).orElse(List.of()),
-        progress.filter(clause -> clause.topic() == Clause.Topic.RIVALRY).isPresent());
+        isAboutRivals);
   }
 
   /** Chooses the sentence's clause about anything but faults, and removes what it tells. */

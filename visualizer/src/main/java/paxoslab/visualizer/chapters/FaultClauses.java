@@ -1,6 +1,7 @@
 package paxoslab.visualizer.chapters;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,8 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 final class FaultClauses {
   /** More clauses about faults would bury the chapter's progress. */
   private static final int MAX_CLAUSES = 2;
+
+  private static final int MAX_IN_SEQUENCE = 3;
 
   private final Timeline run;
   private final Chapter chapter;
@@ -145,6 +148,21 @@ final class FaultClauses {
     return steady
         .map(state -> "while " + state + ", " + clause)
         .orElseGet(() -> clause + ", during " + counts());
+  }
+
+  /** Names the faults in their order, if the sentence can only count a few. */
+  Optional<String> sequence() {
+    if (faults.size() < 2
+        || faults.size() > MAX_IN_SEQUENCE
+        || join(changes()).isPresent()
+        || chapter.changes(StateChange.OfFault.class).isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        faults.stream()
+            .sorted(Comparator.comparingInt(fault -> fault.start().id()))
+            .map(fault -> FaultKind.of(fault).tell(FaultKind.Stage.HOLDS, List.of(fault), run))
+            .collect(Collectors.joining(", then ", "first ", "")));
   }
 
   private String counts() {

@@ -93,13 +93,12 @@ final class ProgressClauses {
       return "the %ss are reassigned %d times"
           .formatted(ShardHistory.ofGroups(run).declaration().word(), changes.size());
     }
-    List<String> groups =
-        last.changed().stream().map(last.owners()::get).distinct().sorted().toList();
+
     return "%s assigns %s to %s"
         .formatted(
             last.name(),
             ShardHistory.ofGroups(run).describe(last.changed()),
-            Phrases.joinWithAnd(groups));
+            Phrases.joinWithAnd(last.receivers()));
   }
 
   private String moves(List<StateChange.Moved> changes) {
@@ -235,8 +234,8 @@ final class ProgressClauses {
   }
 
   private String overwrites(List<StateChange.Overwritten> changes) {
-    return "entries are overwritten on "
-        + NodeNames.of(changes.stream().map(StateChange.Overwritten::server).toList(), run);
+    return subject(changes.stream().map(StateChange.Overwritten::server), "discards", "discard")
+        + " conflicting entries";
   }
 
   private String catchUps(List<StateChange.CaughtUp> changes) {

@@ -7,7 +7,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import paxoslab.topology.ActiveFaults;
 import paxoslab.trace.TraceEvent;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
+import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -65,6 +67,31 @@ final class WaitingClauses {
         .map(reason -> reason + ", so " + consequence)
         .or(() -> Optional.of(consequence).filter(_ -> evenWithoutReason))
         .map(text -> new Clause(text, Clause.Topic.RIVALRY, last, List.of()));
+  }
+
+  /** Names a message on which a proposer's wait hangs, if nothing else holds it up. */
+  Optional<String> messageUnderWay() {
+    int last = chapter.span().last();
+    List<Integer> waiting = run.isPaxosAlone() ? openProposers(last) : List.of();
+    if (waiting.isEmpty() || reason(last, waiting).isPresent()) {
+      return Optional.empty();
+    }
+    return run.arrows().crossing(last, last).stream()
+        .filter(message ->
+            message.isUnderWay(last)
+                && message.kind() == Arrow.Kind.REQUEST
+                && message.phase().isVoting()
+                && !message.isLost()
+                && !message.copy()
+                && !message.loopback()
+                && waiting.contains(message.from()))
+        .reduce((_, later) -> later)
+        .map(request ->
+            "%s's %s to %s is still under way"
+                .formatted(
+                    run.laneName(request.from()),
+                    request.phase() == Phase.PREPARE ? "prepare" : "accept",
+                    run.laneName(request.to())));
   }
 
   private Optional<String> reason(int event, List<Integer> waiting) {

@@ -16,7 +16,9 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
   private static final double CROSS_RISE = 7;
   private static final double MIN_BAR_WIDTH = 2;
   private static final double LABEL_SIZE = 13;
+  private static final double CHAPTER_LABEL_SIZE = 11.5;
   private static final double PADDING = 4;
+  private static final double CHAPTER_PADDING = 1;
   private static final int MAX_STRIPES = 3;
 
   /** Draws a period across a box, or a moment at its centre. */
@@ -52,7 +54,8 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
                   theme.second()));
       case LEADER -> sketch.box(bar, 3, theme.words(palette.termInk(epoch)));
       case FOLLOWER -> sketch.box(bar, 3, theme.faint(palette.termInk(epoch), 0.22));
-      case OPERATION, PARTITION, CLOGGED -> sketch.box(bar, 3, theme.lane());
+      case FAILURE -> sketch.diamond(centre, sketch.px(11), theme.violation());
+      case OPERATION, PARTITION, CLOGGED, ASSIGNED -> sketch.box(bar, 3, theme.lane());
       case CHAPTER -> sketch.box(bar, 3, theme.text());
       case HELD -> sketch.box(bar, 3, theme.ownership());
       case UNFINISHED -> outline(bar, theme.now(), 4);
@@ -97,19 +100,29 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
    */
   boolean label(Kind kind, List<String> labels, Box box) {
     boolean isSolid = kind == Kind.LEADER || kind == Kind.CHAPTER;
-    Mark.Font font = sketch.font(LABEL_SIZE, isSolid);
-    double room = box.width() - sketch.px(2 * PADDING);
+    Mark.Font font = sketch.font(kind == Kind.CHAPTER ? CHAPTER_LABEL_SIZE : LABEL_SIZE, isSolid);
+    double padding = sketch.px(kind == Kind.CHAPTER ? CHAPTER_PADDING : PADDING);
+    double room = box.width() - 2 * padding;
     for (String label : labels) {
       if (room > 0 && sketch.width(label, font) <= room) {
         double baseline = box.y() + box.height() / 2 + 0.35 * font.size();
         int ink = isSolid ? sketch.theme().ground() : sketch.theme().text();
-        sketch.words(box.x() + sketch.px(PADDING), baseline, label, font, ink);
+        sketch.words(box.x() + padding, baseline, label, font, ink);
         return true;
       }
     }
-    if (kind == Kind.CRASHED) {
-      sketch.bolt(box.centre(), sketch.px(6), sketch.theme().text());
-    }
     return false;
+  }
+
+  /** Marks a crash that is too brief for its label, which is written beside it if there is room. */
+  void labelBriefCrash(List<String> labels, Box crash, double nextItem) {
+    Point centre = crash.centre();
+    Box sign = Box.around(centre, Math.max(crash.width(), sketch.px(14)), crash.height());
+    outline(bar(sign), sketch.theme().ground(), 0);
+    sketch.bolt(centre, sketch.px(6), sketch.theme().text());
+    label(
+        Kind.CRASHED,
+        labels,
+        new Box(sign.right(), crash.y(), nextItem - sign.right(), crash.height()));
   }
 }

@@ -58,6 +58,9 @@ final class OverviewLegend {
       }
     }
 
+    if (overview.chapters.stream().anyMatch(row -> !row.items(Kind.FAILURE).isEmpty())) {
+      add(Kind.FAILURE, Kind.FAILURE.legend, sketch.theme().violation());
+    }
     add(null, "time is not to scale", sketch.theme().muted());
     hints.forEach(hint -> add(null, hint, sketch.theme().text()));
   }
@@ -88,7 +91,8 @@ final class OverviewLegend {
         Box box =
             new Box(
                 entry.x, top + sketch.px(2), sketch.px(SYMBOL_WIDTH), lineHeight - sketch.px(4));
-        symbols.drawSample(entry.symbol, overview.epochs.getOrDefault(entry.symbol, Set.of()), box);
+        symbols.drawSample(
+            entry.symbol, overview.epochs.getOrDefault(entry.symbol, Set.of(-1)), box);
       }
       sketch.words(
           entry.x + indent(entry.symbol), top + sketch.px(16), entry.text, font, entry.ink);

@@ -20,6 +20,9 @@ final class OverviewPainter {
   private static final double NAME_FONT_SIZE = 12;
   private static final double MIN_HEIGHT_FOR_LEARNERS = 46;
 
+  /** With more instances, their symbols lie so close that the peers' names would only clutter. */
+  private static final int MAX_ROWS_WITH_NAMES = 12;
+
   /** An instance's line lies this far below the middle of its row, under its starters' names. */
   private static final double INSTANCE_LINE_OFFSET = 6;
 
@@ -86,8 +89,11 @@ final class OverviewPainter {
         sketch.font(OverviewLayout.ROW_FONT_SIZE, /* bold= */ true),
         theme.text());
     drawItems(row, area);
-    drawPeerNames(row.items(Kind.START), middle - sketch.px(15), theme.second());
-    if (box.height() >= sketch.px(MIN_HEIGHT_FOR_LEARNERS)) {
+    if (overview.rowCount() <= MAX_ROWS_WITH_NAMES) {
+      drawPeerNames(row.items(Kind.START), middle - sketch.px(15), theme.second());
+    }
+    if (overview.rowCount() <= MAX_ROWS_WITH_NAMES
+        && box.height() >= sketch.px(MIN_HEIGHT_FOR_LEARNERS)) {
       drawPeerNames(
           row.items(Kind.LEARNED, Kind.LEARNED_LATER), middle + sketch.px(14), theme.decided());
     }
@@ -119,6 +125,12 @@ final class OverviewPainter {
           box.width() > smallFont.size()
               && symbols.label(
                   item.kind(), item.labels(), uncovered(box, boxes.subList(i + 1, boxes.size())));
+      if (!isLabelled && item.kind() == Kind.CRASHED) {
+        // In a node's own row, other bars follow at once.
+        boolean hasRoom = overview.faults.contains(row);
+        double next = i + 1 < boxes.size() ? boxes.get(i + 1).x() : sketch.frame().width();
+        symbols.labelBriefCrash(item.labels(), box, hasRoom ? next : box.x());
+      }
       if (isLabelled || item.kind() != Kind.PARTITION) {
         countPartitions(boxes.subList(firstUnlabelled, i));
         firstUnlabelled = i + 1;

@@ -15,6 +15,8 @@ record RowItem(Kind kind, int start, int end, int epoch, List<String> labels) {
   /** The kinds, in the order in which they are painted. */
   enum Kind {
     CHAPTER("chapter"),
+    FAILURE("the test fails"),
+    ASSIGNED("assignment"),
     PARTITION("partition"),
     CLOGGED("clogged"),
     FOLLOWER("not leading"),

@@ -75,6 +75,9 @@ public final class RunOverview {
           RowItem.period(
               Kind.CHAPTER, chapter.span().first(), end, String.valueOf(chapter.number())));
     }
+    if (!bars.isEmpty() && run.trace().failure().isPresent()) {
+      bars.add(RowItem.moment(Kind.FAILURE, run.size() - 1));
+    }
     return bars.isEmpty()
         ? List.of()
         : List.of(new OverviewRow(Kind.CHAPTER.legend, -1, bars, List.of()));

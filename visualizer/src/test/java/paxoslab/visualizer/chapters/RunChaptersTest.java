@@ -106,8 +106,7 @@ class RunChaptersTest {
             .filter(
                 event -> event instanceof TraceEvent.Drop drop && drop.why() == TraceEvent.Why.LOSS)
             .count();
-    String subject =
-        losses == 1 ? "a (request|reply) from \\w+ to \\w+ is" : losses + " messages are";
+    String subject = losses == 1 ? "one [^;]* is" : losses + " [^;]* are";
     assertThat(said.matches(".*\\b" + subject + " lost.*")).as(said).isEqualTo(losses > 0);
   }
 

@@ -30,7 +30,12 @@ public final class ShardAssignments {
    * @param owners the name of each shard's group
    * @param changed the shards whose group differs from the assignment before
    */
-  public record Assignment(int event, String name, List<String> owners, List<Integer> changed) {}
+  public record Assignment(int event, String name, List<String> owners, List<Integer> changed) {
+    /** The groups that get further shards. */
+    public List<String> receivers() {
+      return changed.stream().map(owners::get).distinct().sorted().toList();
+    }
+  }
 
   public static ShardAssignments of(Timeline run) {
     return run.cached(ShardAssignments.class, () -> new ShardAssignments(run));
