@@ -2,7 +2,9 @@ package paxoslab.visualizer.overview;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.StringJoiner;
@@ -97,11 +99,10 @@ final class FaultPeriods {
   /** Divides the faults of one kind into periods in which the same ones hold. */
   private List<RowItem> merged(Kind kind) {
     NavigableMap<Integer, List<Period>> beginningAt = new TreeMap<>();
-    for (Period period : periods) {
-      if (period.kind == kind) {
-        beginningAt.computeIfAbsent(period.start, _ -> new ArrayList<>()).add(period);
-        beginningAt.putIfAbsent(period.end, new ArrayList<>());
-      }
+    List<Period> ofKind = periods.stream().filter(period -> period.kind == kind).toList();
+    for (Period period : kind == Kind.CRASHED ? alignedByInstant(ofKind) : ofKind) {
+      beginningAt.computeIfAbsent(period.start, _ -> new ArrayList<>()).add(period);
+      beginningAt.putIfAbsent(period.end, new ArrayList<>());
     }
     List<RowItem> items = new ArrayList<>();
     List<Period> holding = new ArrayList<>();
@@ -114,6 +115,30 @@ final class FaultPeriods {
       }
     });
     return items;
+  }
+
+  /** The crashes of one instant share a bar, because only one of several would be visible. */
+  private List<Period> alignedByInstant(List<Period> crashes) {
+    Map<Long, Integer> firstStart = new HashMap<>();
+    Map<Long, Integer> lastEnd = new HashMap<>();
+    for (Period crash : crashes) {
+      firstStart.merge(run.time(crash.start), crash.start, Math::min);
+      lastEnd.merge(endTime(crash), crash.end, Math::max);
+    }
+    return crashes.stream()
+        .map(crash ->
+            new Period(
+                crash.kind,
+                crash.lane,
+                firstStart.getOrDefault(run.time(crash.start), crash.start),
+                lastEnd.getOrDefault(endTime(crash), crash.end),
+                crash.label,
+                crash.brief))
+        .toList();
+  }
+
+  private long endTime(Period period) {
+    return period.end < run.size() ? run.time(period.end) : Long.MAX_VALUE;
   }
 
   /** The texts for a bar, the longest first. */
