@@ -53,13 +53,15 @@ public record Bundle(
    * @param untaught what students don't get in this course
    * @param classPath the running lab's
    * @param toolkit the folder with JavaFX for all systems
+   * @param made tells older bundles from newer
    */
   public static Bundle of(
       Path root,
       Map<String, byte[]> others,
       ExcludedLabFiles untaught,
       List<Path> classPath,
-      Path toolkit)
+      Path toolkit,
+      Instant made)
       throws IOException {
     if (!Files.isDirectory(root.resolve(SolutionFinder.REFERENCE_SOURCES))) {
       throw new IOException(
@@ -68,10 +70,10 @@ public record Bundle(
               + "; only a clone of the repository makes bundles");
     }
     LabJars jars = LabJars.of(classPath, root, JavaFxJars.repack(toolkit));
-    return of(root, others, untaught, jars, Instant.now());
+    return of(root, others, untaught, jars, made);
   }
 
-  /** Packs a lab that is compiled to these jars; {@code made} tells older bundles from newer. */
+  /** Packs a lab that is compiled to these jars. */
   static Bundle of(
       Path root, Map<String, byte[]> others, ExcludedLabFiles untaught, LabJars jars, Instant made)
       throws IOException {

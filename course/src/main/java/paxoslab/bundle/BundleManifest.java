@@ -24,7 +24,8 @@ import paxoslab.solution.SolutionFinder;
  * {@code made TIME}, and a line {@code CHECKSUM PATH} for each file.
  *
  * @param checksums each file's checksum, by path
- * @param createdAt when the bundle was built; empty if that wasn't recorded
+ * @param createdAt when its files were committed, or else when it was built; empty if that wasn't
+ *     recorded
  */
 record BundleManifest(SortedMap<String, String> checksums, Optional<Instant> createdAt) {
   /** The file that lists them, in the tree's root. */

@@ -5,9 +5,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -55,6 +57,19 @@ public final class ProjectFiles {
     }
     paths.removeIf(path -> !Files.isRegularFile(root.resolve(path)));
     return paths;
+  }
+
+  /** The time of the last commit; empty if that commit lacks anything that a bundle is made of. */
+  public static Optional<Instant> commitTime(Path root) throws IOException {
+    boolean isCommitted =
+        hasGit(root)
+            && git(root, "status", "--porcelain", "-z", "--untracked-files=no", ".").isEmpty()
+            && ofGrader(root).stream().allMatch(tracked(root));
+    if (!isCommitted) {
+      return Optional.empty();
+    }
+    String seconds = git(root, "log", "-1", "-z", "--no-show-signature", "--format=%ct").getFirst();
+    return Optional.of(Instant.ofEpochSecond(Long.parseLong(seconds)));
   }
 
   /** Makes a new folder a repository that tracks all its files. */

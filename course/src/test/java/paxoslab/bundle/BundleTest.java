@@ -405,7 +405,8 @@ class BundleTest {
   @Test
   void aTreeWithoutTheReferenceProvesNothing() {
     assertThatThrownBy(() ->
-            Bundle.of(root.resolve("docs"), Map.of(), ExcludedLabFiles.NOTHING, List.of(), root))
+            Bundle.of(
+                root.resolve("docs"), Map.of(), ExcludedLabFiles.NOTHING, List.of(), root, MADE))
         .isInstanceOf(IOException.class)
         .hasMessageContaining("only a clone of the repository makes bundles");
   }

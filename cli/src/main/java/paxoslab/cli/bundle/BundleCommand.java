@@ -3,6 +3,7 @@ package paxoslab.cli.bundle;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,9 +12,11 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.commons.codec.digest.DigestUtils;
+import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.Bundle;
 import paxoslab.bundle.ExcludedLabFiles;
 import paxoslab.bundle.Problem;
+import paxoslab.bundle.ProjectFiles;
 import paxoslab.bundle.StaffPackage;
 import paxoslab.bundle.ZipFile;
 import paxoslab.cli.common.CourseFile;
@@ -69,6 +72,10 @@ public final class BundleCommand extends ZipCommand {
   @Option(names = "--staff", description = "Pack for staff and graders instead, with the solution.")
   private boolean staff;
 
+  /** {@code lab release} may pack a copy of the project, which lacks the commit and its time. */
+  @Option(names = "--made", hidden = true)
+  private @Nullable Instant made;
+
   @Override
   public Integer call() throws IOException, InterruptedException {
     Path file = zip(out);
@@ -95,7 +102,7 @@ public final class BundleCommand extends ZipCommand {
       galleries(warnings).forEach(pages::replace);
       ExcludedLabFiles untaught =
           StudentsCourse.untaughtLabFiles(root()).withTests(leftOutTests(pages));
-      bundle = Bundle.of(root(), pages, untaught, surroundings().classPath(), toolkit);
+      bundle = Bundle.of(root(), pages, untaught, surroundings().classPath(), toolkit, time());
       if (bundle.problems().isEmpty()) {
         progress.now("running a test in the bundle");
         lesson = BundleSmokeCheck.run(bundle, root());
@@ -198,5 +205,10 @@ public final class BundleCommand extends ZipCommand {
         new ArrayList<>(List.of("other labs", "hidden tests", "the staff's sources and pages"));
     bundle.leftOut().stream().filter(path -> !path.contains("/")).forEach(parts::add);
     return String.join(", ", parts);
+  }
+
+  /** The time that the zip states. One commit always gives the same zip, byte for byte. */
+  private Instant time() throws IOException {
+    return made != null ? made : ProjectFiles.commitTime(root()).orElseGet(Instant::now);
   }
 }

@@ -5,10 +5,12 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import paxoslab.bundle.Problem;
 import paxoslab.bundle.ProjectCopy;
+import paxoslab.bundle.ProjectFiles;
 import paxoslab.bundle.StaffMaterial;
 import paxoslab.cli.Main;
 import paxoslab.cli.bundle.BundledCourse;
@@ -112,7 +114,7 @@ public final class ReleaseCommand extends LabCommand {
   }
 
   /** Runs {@code lab bundle} in a project. Only its warnings and errors are shown. */
-  private int bundle(Path project, Path zip) {
+  private int bundle(Path project, Path zip) throws IOException {
     Surroundings current = surroundings();
     Surroundings inProject =
         new Surroundings(
@@ -124,7 +126,8 @@ public final class ReleaseCommand extends LabCommand {
             current.errTerminal(),
             current.environment(),
             current.classPath());
-    return new Main(inProject).run("bundle", zip.toString());
+    Instant made = ProjectFiles.commitTime(root()).orElseGet(Instant::now);
+    return new Main(inProject).run("bundle", "--made", made.toString(), zip.toString());
   }
 
   private void printSummary(BundledCourse course, List<Site.Chapter> chapters, String studentsZip) {
