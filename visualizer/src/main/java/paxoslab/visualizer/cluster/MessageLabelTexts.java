@@ -2,6 +2,7 @@ package paxoslab.visualizer.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
@@ -39,7 +40,10 @@ record MessageLabelTexts(Timeline run, PlaybackMoment now) {
       // A bare "rejected" that passes near the leader would seem to reject the leader.
       return List.of("not the leader");
     }
-    return List.of(label.text(), label.brief(), label.name());
+    // A shorter form is of no use if it ends in the middle of a phrase.
+    return Stream.of(label.text(), label.brief(), label.name())
+        .map(text -> text.equals(label.text()) || !text.endsWith("…") ? text : label.word())
+        .toList();
   }
 
   private boolean isFollowerRejectingClient(Arrow arrow, MessageLabel label) {

@@ -2,6 +2,8 @@ package paxoslab.visualizer.cluster;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -148,16 +150,46 @@ record NodeMarks(
     if (text.isEmpty()) {
       return;
     }
-    boolean needsSmallFont = ring.isNarrow() || pen.width(text, preferredFont) > MAX_CAPTION_WIDTH;
-    Font font = needsSmallFont ? new Font(Pen.SMALL.size(), preferredFont.bold()) : preferredFont;
+    Font font = captionFont(text, preferredFont);
     String fitted = pen.fit(text, font, MAX_CAPTION_WIDTH);
-    Box box = ring.moveInside(Box.around(centre, pen.width(fitted, font) + 8, font.size() + 2));
+    Box box = captionBox(fitted, centre, font);
     ring.reserve(box);
     if (!Cut.after(now.index(), run).isEmpty()) {
       // Paint a background, so that a partition's border doesn't strike through the text.
       pen.fill(box, /* cornerRadius= */ 6, network().tint(lane));
     }
     pen.text(fitted, box.centre(), font, ink, Pen.CENTRE);
+  }
+
+  private Font captionFont(String text, Font preferred) {
+    boolean needsSmallFont = ring.isNarrow() || pen.width(text, preferred) > MAX_CAPTION_WIDTH;
+    return needsSmallFont ? new Font(Pen.SMALL.size(), preferred.bold()) : preferred;
+  }
+
+  private Box captionBox(String text, Point centre, Font font) {
+    return ring.moveInside(Box.around(centre, pen.width(text, font) + 8, font.size() + 2));
+  }
+
+  /** A candidate's caption, as long as it can be without covering a neighbour. */
+  private String candidateCaption(int lane, Set<Integer> votes) {
+    Point centre = ring.captionCentre(lane);
+    String count = "candidate: " + votes.size() + (votes.size() == 1 ? " vote" : " votes");
+    return Stream.of(describeCandidate(lane, votes, run), count)
+        .filter(text -> !coversNode(captionBox(text, centre, captionFont(text, Pen.LABEL))))
+        .findFirst()
+        .orElse("candidate");
+  }
+
+  private boolean coversNode(Box box) {
+    return IntStream.range(0, nodes.size())
+        .anyMatch(lane -> {
+          Point centre = ring.centreOf(lane);
+          Point nearest =
+              new Point(
+                  Math.clamp(centre.x(), box.x(), box.right()),
+                  Math.clamp(centre.y(), box.y(), box.bottom()));
+          return centre.distance(nearest) < ring.radius(lane);
+        });
   }
 
   /**
@@ -272,7 +304,7 @@ record NodeMarks(
     if (node.down()) {
       return;
     }
-    String caption = votes == null ? node.role() : describeCandidate(lane, votes, run);
+    String caption = votes == null ? node.role() : candidateCaption(lane, votes);
     RunAnimation.Wait wait =
         waits.stream()
             .filter(anyWait -> anyWait.lane() == lane)

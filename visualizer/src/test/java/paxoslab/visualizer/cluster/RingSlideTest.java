@@ -103,14 +103,16 @@ class RingSlideTest {
         assertThat(shown).as("%s: the run goes back", name).isGreaterThanOrEqualTo(before);
         assertShowsState(drawn, run, shown, name);
         assertThat(drawn).as(name).noneMatch(text -> text.endsWith("…"));
-        // The website's letters are wider.
-        assertThat(words(slide.draw(FRAME, SvgPainter.measure())))
+        // The website's letters are wider, and a slide keeps its first layout of each size.
+        RingSlide onSite = new RingSlide(run, stops, stop.getKey(), waits);
+        assertThat(words(onSite.draw(FRAME, SvgPainter.measure())))
             .as(name)
             .noneMatch(text -> text.endsWith("…"));
         for (int mark : waits ? List.<Integer>of() : LectureStops.markedEvents(note, run)) {
           assertLabels(drawn, run, mark, name);
         }
-        assertFitsAPhone(slide, name);
+        assertFitsAPhone(slide, name, MEASURE);
+        assertFitsAPhone(onSite, name, SvgPainter.measure());
         assertThat(slide.secondsFrom(before)).isLessThanOrEqualTo(4);
         before = shown;
       }
@@ -131,16 +133,16 @@ class RingSlideTest {
         .containsExactly("s1", "s2");
   }
 
-  private static void assertFitsAPhone(RingSlide slide, String name) {
+  private static void assertFitsAPhone(RingSlide slide, String name, TextMeasure measure) {
     List<Box> boxes = new ArrayList<>();
-    for (Mark.Words words : slide.draw(PHONE, MEASURE).marks(Mark.Words.class)) {
+    for (Mark.Words words : slide.draw(PHONE, measure).marks(Mark.Words.class)) {
       String description = name + ": " + words.text();
       double size = words.font().size();
       Box box =
           new Box(
               words.left().x(),
               words.left().y() - 0.75 * size,
-              MEASURE.width(words.text(), words.font()),
+              measure.width(words.text(), words.font()),
               0.9 * size);
       assertThat(size).as(description).isGreaterThanOrEqualTo(11);
       assertThat(words.text()).as(description).doesNotEndWith("…");
