@@ -96,7 +96,7 @@ record HandoutAdapter(CourseFile course) {
         visible.stream()
             .collect(
                 Collectors.groupingBy(
-                    LessonMethod::topic, LinkedHashMap::new, Collectors.toList()));
+                    LessonMethod::topicTitle, LinkedHashMap::new, Collectors.toList()));
     StringBuilder rows = new StringBuilder();
     byTopic.forEach((topic, tests) ->
         rows.append("| %s | %s | %d |\n".formatted(topic, idRanges(tests), totalPoints(tests))));
