@@ -1,7 +1,7 @@
 package paxoslab.bundle;
 
 import java.io.IOException;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +13,8 @@ import paxoslab.lab.InstalledLab;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
+import paxoslab.rules.RuleWordings;
+import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 
 /**
@@ -44,55 +46,73 @@ final class RulesPage {
   private static final Pattern HANDOUT_SECTION =
       Pattern.compile("(\\w+) handout(?: §|, section )(\\d+)");
 
+  private static final String INTRODUCTION =
+      """
+      # The rules of the lab "%s"
+
+      A report names the violated rule. [The handout](%s) describes the tests.
+      A solution that violates a safety rule is unsafe, and by default earns at most 70 %% of the points.
+      """;
+
+  private record Group(String title, String text, List<RuleEntry> rules) {}
+
   private RulesPage() {}
 
   /** Renders a lab's page. Sources link to the handouts of the {@code taught} labs. */
   static String render(InstalledLab lab, List<InstalledLab> taught) throws IOException {
-    Map<String, String> links = new HashMap<>();
-    for (RuleEntry law : lab.taughtLaws()) {
-      links.put(law.source(), linkedSource(law.source(), lab, taught));
+    StringBuilder page =
+        new StringBuilder(INTRODUCTION.formatted(lab.title(), InstalledLab.HANDOUT));
+    Set<String> listedIds = new HashSet<>();
+    for (Group group : groups(lab)) {
+      // A lab's own invariant may have the id of a common rule, and then replaces it.
+      List<RuleEntry> rules =
+          group.rules().stream().filter(rule -> listedIds.add(rule.id())).toList();
+      if (!rules.isEmpty()) {
+        page.append("\n## %s\n\n%s\n".formatted(group.title(), group.text()));
+      }
+      for (RuleEntry rule : rules) {
+        page.append(section(rule, lab, taught));
+      }
     }
-    String invariantsSection =
-        lab.taughtLaws().isEmpty()
-            ? ""
-            : """
-            ## Messages
+    return page.toString();
+  }
 
-            The simulator checks these invariants on every message, and reports the first violation.
+  private static List<Group> groups(InstalledLab lab) {
+    List<RuleEntry> requirements =
+        HostRules.ALL.stream()
+            .filter(rule -> !PAXOS_ONLY_RULES.contains(rule))
+            // No code can violate it, because the simulator copies each message.
+            .filter(rule -> !rule.equals(HostRules.MESSAGE_FROZEN))
+            .toList();
+    List<RuleEntry> optional =
+        Stream.concat(
+                LabRules.ALL.stream(), Stream.of(LabRules.SAVE_RESTORE_UNCHECKED, Rules.LESSON))
+            .filter(rule -> !CLIENT_RESULT_RULES.contains(rule))
+            .toList();
+    return List.of(
+        new Group(
+            "Messages",
+            "The simulator checks these invariants on every message, and reports the first violation.",
+            lab.taughtLaws()),
+        new Group("Results", "These check the results that clients get.", CLIENT_RESULT_RULES),
+        new Group(
+            "Programs", "These API requirements apply to every server and client.", requirements),
+        new Group(
+            "Checks of single tests", "These apply only in the tests that use them.", optional));
+  }
 
-            %s
-            """
-                .formatted(table(lab.taughtLaws(), lab.safetyRules(), links));
-    return """
-    # The rules of the lab "%s"
-
-    A report names the violated rule. [The handout](%s) describes the tests.
-    A solution that violates a safety rule is unsafe, and by default earns at most 70 %% of the points.
-
-    %s## Answers
-
-    These check the results that clients get.
-
-    %s
-    ## Programs
-
-    These API requirements apply to every server and client.
-
-    | id | the rule | handout |
-    |---|---|---|
-    %s\
-    """
-        .formatted(
-            lab.title(),
-            InstalledLab.HANDOUT,
-            invariantsSection,
-            table(CLIENT_RESULT_RULES, lab.safetyRules(), links),
-            HostRules.ALL.stream()
-                .filter(rule -> !PAXOS_ONLY_RULES.contains(rule))
-                // No code can violate it, because the simulator copies each message.
-                .filter(rule -> !rule.equals(HostRules.MESSAGE_FROZEN))
-                .map(RulesPage::requirementRow)
-                .collect(Collectors.joining()));
+  /** The heading is the rule's id, so that the rule has a stable address. */
+  private static String section(RuleEntry rule, InstalledLab lab, List<InstalledLab> taught)
+      throws IOException {
+    String source = rule.isOfApi() ? link(rule) : linkedSource(rule.source(), lab, taught);
+    String facts =
+        Stream.of(severity(rule, lab.safetyRules()), oneLine(source))
+            .filter(fact -> !fact.isEmpty())
+            .collect(Collectors.joining(" · "));
+    String otherSentences =
+        RuleWordings.inLabs(rule).stream().map("- %s\n"::formatted).collect(Collectors.joining());
+    return "\n### %s\n\n**%s**\n\n%s\n".formatted(rule.id(), oneLine(rule.sentence()), facts)
+        + (otherSentences.isEmpty() ? "" : "\nA report may also say:\n\n" + otherSentences);
   }
 
   private static String linkedSource(String source, InstalledLab lab, List<InstalledLab> taught)
@@ -115,30 +135,11 @@ final class RulesPage {
     return source;
   }
 
-  private static String table(
-      List<RuleEntry> rules, Set<String> safetyRules, Map<String, String> links) {
-    return Stream.concat(
-            Stream.of("| id | the rule | source |\n|---|---|---|\n"),
-            rules.stream()
-                .map(rule ->
-                    "| `%s`%s | %s | %s |\n"
-                        .formatted(
-                            rule.id(),
-                            mark(rule, safetyRules),
-                            cell(rule.sentence()),
-                            cell(links.getOrDefault(rule.source(), rule.source())))))
-        .collect(Collectors.joining());
-  }
-
-  private static String mark(RuleEntry rule, Set<String> safetyRules) {
+  private static String severity(RuleEntry rule, Set<String> safetyRules) {
     if (rule.severity() == Severity.ADVICE) {
-      return " (warning)";
+      return "warning";
     }
-    return safetyRules.contains(rule.id()) ? " (safety)" : "";
-  }
-
-  private static String requirementRow(RuleEntry rule) {
-    return "| `%s` | %s | %s |\n".formatted(rule.id(), cell(rule.sentence()), link(rule));
+    return safetyRules.contains(rule.id()) ? "safety rule" : "fails the test";
   }
 
   private static String link(RuleEntry rule) {
@@ -146,10 +147,12 @@ final class RulesPage {
       return "[limits](../../%s)".formatted(RuleEntry.LIMITS_PAGE);
     }
     String section = SECTIONS.get(rule.handout());
-    return section == null ? "" : "[%s](../../handout.md#%s)".formatted(rule.handout(), section);
+    return section == null
+        ? ""
+        : "[main handout %s](../../handout.md#%s)".formatted(rule.handout(), section);
   }
 
-  private static String cell(String text) {
-    return text.replace("|", "\\|").replaceAll("\\s+", " ");
+  private static String oneLine(String text) {
+    return text.strip().replaceAll("\\s+", " ");
   }
 }

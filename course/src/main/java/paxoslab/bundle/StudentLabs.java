@@ -199,8 +199,11 @@ public final class StudentLabs {
         : Files.readAllBytes(file);
   }
 
-  /** Adds a link to the rules page, unless the handout has one. */
-  private static String withRulesLink(String text) {
+  /** Links the rules page, which only students have: where the handout names it, or at its end. */
+  private static String withRulesLink(String handout) {
+    String name = "`" + RulesPage.NAME + "`";
+    String text =
+        handout.replaceAll("(?<!\\[)" + Pattern.quote(name), "[$0](" + RulesPage.NAME + ")");
     String link = "](" + RulesPage.NAME + ")";
     return text.contains(link)
         ? text

@@ -18,6 +18,9 @@ import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
 import paxoslab.lab.InstalledLab;
 import paxoslab.lab.Labs;
+import paxoslab.rules.LabRules;
+import paxoslab.rules.RuleEntry;
+import paxoslab.rules.RuleWordings;
 import paxoslab.runner.LessonMethod;
 import paxoslab.runner.LessonRunner;
 import paxoslab.solution.Solution;
@@ -99,6 +102,8 @@ class StudentLabsTest {
 
     assertThat(new String(files.get("labs/raft/rules.md"), StandardCharsets.UTF_8))
         .contains("[Raft handout §3](../raft/handout.md#3-execute-each-command-exactly-once)");
+    assertThat(new String(files.get("labs/raft/handout.md"), StandardCharsets.UTF_8))
+        .containsOnlyOnce("[`rules.md`](rules.md)");
   }
 
   @Test
@@ -108,9 +113,10 @@ class StudentLabsTest {
     assertThat(new String(files.get("labs/backup/handout.md"), StandardCharsets.UTF_8))
         .contains("](rules.md)");
     assertThat(new String(files.get("labs/backup/rules.md"), StandardCharsets.UTF_8))
-        .contains(
-            "| `once` (safety) | Each completed operation", "| `steady-pings` | ", "| `stuck` |")
-        .contains(backup.laws().stream().map(law -> "\n| `" + law.id() + "` ").toList())
+        .contains("### once\n\n**" + LabRules.ONCE.sentence() + "**\n\nsafety", "### stuck\n")
+        .contains(backup.laws().stream().map(law -> "\n### " + law.id() + "\n").toList())
+        .contains(LabRules.ALL.stream().map(RuleEntry::sentence).toList())
+        .contains(RuleWordings.SLOW_PROGRESS, RuleWordings.MEMORY_KEPT.sentence())
         .doesNotContain("start-returns");
   }
 

@@ -19,8 +19,8 @@ import paxoslab.rules.Cause;
 import paxoslab.rules.HostRules;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
+import paxoslab.rules.RuleWordings;
 import paxoslab.rules.Rules;
-import paxoslab.rules.Severity;
 import paxoslab.scenario.ScriptPlayer;
 import paxoslab.scenario.Supervisor;
 import paxoslab.sim.World;
@@ -32,13 +32,6 @@ import paxoslab.trace.TraceEvent.Send;
 
 /** Checks the calls, tasks and memory that the nodes of any lab use, and explains an excess. */
 final class ResourceChecks {
-  private static final RuleEntry MANY_MESSAGES =
-      warning(LabRules.MESSAGE_BUDGET, "Servers should send no more requests than they need.");
-
-  private static final RuleEntry MEMORY_KEPT =
-      warning(
-          LabRules.MEMORY_RELEASED,
-          "A server should release values that it no longer needs, or its memory grows forever.");
 
   private final World world;
   private final Supervisor supervisor;
@@ -54,11 +47,6 @@ final class ResourceChecks {
     this.world = world;
     this.supervisor = supervisor;
     this.player = player;
-  }
-
-  private static RuleEntry warning(RuleEntry rule, String sentence) {
-    return new RuleEntry(
-        rule.id(), rule.title(), Severity.ADVICE, sentence, rule.source(), "", rule.question());
   }
 
   /** The requests and replies so far from one node to another. */
@@ -174,7 +162,8 @@ final class ResourceChecks {
   }
 
   void warnOfCalls(long since, long atMost) {
-    excessServerCalls(since, atMost).ifPresent(finding -> warn(finding, MANY_MESSAGES));
+    excessServerCalls(since, atMost)
+        .ifPresent(finding -> warn(finding, RuleWordings.MANY_MESSAGES));
   }
 
   void trackValues(List<String> values) {
@@ -191,7 +180,7 @@ final class ResourceChecks {
 
   void warnUnlessReleased() {
     findRetainedText(new Stimulus.AuditTexts(/* inTasks= */ false))
-        .ifPresent(finding -> warn(finding, MEMORY_KEPT));
+        .ifPresent(finding -> warn(finding, RuleWordings.MEMORY_KEPT));
   }
 
   private void warn(Finding finding, RuleEntry warning) {

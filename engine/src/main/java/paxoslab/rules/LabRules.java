@@ -64,6 +64,16 @@ public final class LabRules {
           .from("the contract of StateMachine")
           .asks("Which fields does apply use? Does save return each, and restore replace each?");
 
+  /** The warning if {@link #SAVE_RESTORE} can't be checked. */
+  public static final RuleEntry SAVE_RESTORE_UNCHECKED =
+      RuleEntry.ofLab(
+          Severity.ADVICE,
+          "save-restore-unchecked",
+          "The simulator checks save and restore by replaying a server's commands on new instances"
+              + " of that server.",
+          "required by the test",
+          "Does the constructor call replicate, and does apply depend only on the commands?");
+
   /** A warning, unless the test has no points. It holds in the Paxos labs too. */
   public static final RuleEntry CLAIMS_AGREE =
       rule(Severity.ADVICE, "", "claims-agree", "Your claims agree")

@@ -35,24 +35,7 @@ public record RuleEntry(
 
   private static final String API = "the API";
 
-  /** By cause, what was required where a mistake counts as an exception, but none was thrown. */
-  private static final Map<Cause, String> NOT_THROWN =
-      Map.of(
-          Cause.MACHINE_UNFIT,
-          "A state machine's save returns all of its state, as a value that can be sent, and restore"
-              + " brings all of it back.",
-          Cause.NO_HANDLER,
-          "A request is sent only to a node that has a handler for its type.",
-          Cause.NULL_REPLY,
-          "A handler returns a reply, never null.",
-          Cause.NULL_STATUS,
-          "status returns a Status with a fate, never null.",
-          Cause.UNKNOWN_ADDRESS,
-          "A request is sent only to a node that exists.",
-          Cause.NEGATIVE_BALLOT,
-          "The ballot of a prepare or accept request is at least 0.");
-
-  /** The sections of the handout that state some of those requirements. */
+  /** The sections of the handout that state some of {@link RuleWordings#NOT_THROWN}. */
   private static final Map<Cause, String> NOT_THROWN_SECTIONS =
       Map.of(Cause.NEGATIVE_BALLOT, "§4.1", Cause.NULL_STATUS, "§3", Cause.NULL_REPLY, "§3");
 
@@ -97,7 +80,7 @@ public record RuleEntry(
     } else if (LIMIT_CAUSES.contains(cause)) {
       return new RuleEntry(id, title, severity, sentence, source, LIMITS_PAGE, question);
     }
-    String requirement = NOT_THROWN.get(cause);
+    String requirement = RuleWordings.NOT_THROWN.get(cause);
     return requirement == null
         ? this
         : new RuleEntry(

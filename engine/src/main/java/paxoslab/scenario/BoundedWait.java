@@ -12,6 +12,7 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import paxoslab.diagnose.service.StalledOperation;
 import paxoslab.rules.RuleEntry;
+import paxoslab.rules.RuleWordings;
 import paxoslab.rules.Severity;
 import paxoslab.sim.Channel;
 import paxoslab.sim.World;
@@ -105,7 +106,7 @@ record BoundedWait(
         RuleEntry.ofLab(
             Severity.ADVICE,
             rule.id(),
-            "Lost messages should not delay progress for long.",
+            RuleWordings.SLOW_PROGRESS,
             "required by the test",
             "How long does a retry take, and which work does it repeat?");
     return supervisor.finding(rule, text).asAdvice().by(warning);

@@ -9,7 +9,6 @@ import paxoslab.host.Effect;
 import paxoslab.host.Stimulus;
 import paxoslab.rules.Cause;
 import paxoslab.rules.LabRules;
-import paxoslab.rules.RuleEntry;
 import paxoslab.rules.Rules;
 import paxoslab.rules.Severity;
 import paxoslab.sim.World;
@@ -28,15 +27,6 @@ public record TwinCheck(World world, Supervisor supervisor) {
   private static final Stimulus COMPARE_ALWAYS = new Stimulus.CompareTwins(/* ifRestored= */ false);
   private static final Stimulus COMPARE_IF_RESTORED =
       new Stimulus.CompareTwins(/* ifRestored= */ true);
-
-  private static final RuleEntry UNCHECKED =
-      RuleEntry.ofLab(
-          Severity.ADVICE,
-          "save-restore-unchecked",
-          "The simulator checks save and restore by replaying a server's commands on new instances"
-              + " of that server.",
-          "required by the test",
-          "Does the constructor call replicate, and does apply depend only on the commands?");
 
   /** The violation of the first of these servers whose twins differ. Warns if it can't check. */
   public Optional<Finding> violation(List<Integer> servers) {
@@ -64,9 +54,10 @@ public record TwinCheck(World world, Supervisor supervisor) {
     supervisor
         .findings()
         .add(
-            Finding.of(UNCHECKED, "save and restore were not checked: " + text)
+            Finding.of(
+                    LabRules.SAVE_RESTORE_UNCHECKED, "save and restore were not checked: " + text)
                 .shownBy(List.of(), reason.map(Finding::where).orElse(null))
-                .by(UNCHECKED));
+                .by(LabRules.SAVE_RESTORE_UNCHECKED));
   }
 
   /**

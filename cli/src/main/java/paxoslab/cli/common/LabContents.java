@@ -85,7 +85,7 @@ public record LabContents(
               List.of("A"),
               "docs/student/store.md",
               List.of(
-                  "docs/student/rules.md#kv-",
+                  "docs/student/rules.md#The store",
                   PAXOS_GALLERY + "README.md#A store",
                   "docs/student/run-it.md",
                   "docs/student/store.md",

@@ -15,9 +15,12 @@ import org.commonmark.ext.heading.anchor.IdGenerator;
 import paxoslab.config.ProjectRoot;
 import paxoslab.host.CarrierPool;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.LabRules;
 import paxoslab.rules.RuleEntry;
+import paxoslab.rules.RuleWordings;
 import paxoslab.rules.Rules;
 import paxoslab.rules.SafetyRules;
+import paxoslab.rules.StoreRules;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.Figure;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -53,16 +56,39 @@ final class ChecksPage {
       simulator warns only if it reports a lower one. Once every peer's `min()` has
       passed an instance, the simulator checks only that it stays forgotten.
 
-      In a diagram, numbers mark the events that prove the violation. A hexagon is a promise with its
-      ballot, and a rectangle is an acceptance. A rejection is struck out, a chosen value has a green
-      frame, and a peer's unseen vote is dashed.
+      In a diagram, numbers mark the events that prove the violation. A thick arrow is a request,
+      and a thin one a reply.
       """;
+
+  /** The heading of each group of rules, by its first rule. */
+  private static final Map<RuleEntry, String> GROUPS =
+      Map.of(
+          Rules.BALLOT_FRESH,
+          "Ballots",
+          Rules.PROMISE_RISES,
+          "Acceptors",
+          Rules.QUORUM_BEFORE_ACCEPT,
+          "Proposers",
+          Rules.ONE_CHOICE,
+          "Decisions",
+          Rules.QUIET_WHEN_DONE,
+          "Progress and cost",
+          Rules.MIN_BOUND,
+          "Forgotten instances",
+          StoreRules.KV_ANSWERED,
+          "The store of part B",
+          HostRules.ALL.getFirst(),
+          "API requirements",
+          Rules.LESSON,
+          "Checks of single tests");
 
   private ChecksPage() {}
 
   /** No code can violate message-frozen, because the simulator copies each message. */
   static List<RuleEntry> rules() {
-    return Rules.ALL.stream().filter(rule -> !rule.equals(HostRules.MESSAGE_FROZEN)).toList();
+    return Stream.concat(Rules.ALL.stream(), Stream.of(LabRules.CLAIMS_AGREE))
+        .filter(rule -> !rule.equals(HostRules.MESSAGE_FROZEN))
+        .toList();
   }
 
   /** All entries, in the order of the rules. */
@@ -92,13 +118,34 @@ final class ChecksPage {
     StringBuilder page = new StringBuilder(INTRODUCTION);
 
     for (Entry entry : entries()) {
+      if (GROUPS.containsKey(entry.rule())) {
+        page.append("\n## ").append(GROUPS.get(entry.rule())).append('\n');
+      }
       page.append(section(entry, pool));
+      if (entry.rule().equals(StoreRules.KV_PROGRESS)) {
+        page.append(rewordedForTheStore());
+      }
       picture(entry)
           .ifPresent(
               drawing -> files.put(pictureOf(entry), SvgPainter.paint(drawing, title(entry))));
     }
     files.put(FILE, page.toString());
     return files;
+  }
+
+  private static String rewordedForTheStore() {
+    return rules().stream()
+        .filter(rule -> !StoreRules.inPartB(rule).sentence().equals(rule.sentence()))
+        .map(rule ->
+            "- [`%1$s`](#%1$s): %2$s\n".formatted(rule.id(), StoreRules.inPartB(rule).sentence()))
+        .collect(Collectors.joining("", "\n### Rules of part A, reworded for a store\n\n", ""));
+  }
+
+  private static String otherSentences(RuleEntry rule) {
+    List<String> sentences = RuleWordings.inPaxos(rule);
+    return sentences.isEmpty()
+        ? ""
+        : "\nA report may also say:\n\n- " + String.join("\n- ", sentences) + "\n";
   }
 
   private static String title(Entry entry) {
@@ -122,20 +169,26 @@ final class ChecksPage {
 
   private static String section(Entry entry, CarrierPool pool) {
     RuleEntry rule = entry.rule();
+    String link = rule.citesLimitsPage() ? "[limits](limits.md)" : handoutLink(rule);
     String head =
-        "\n## %s\n\n**%s**\n\n*%s · %s · %s*\n\n%s\n"
+        "\n### %s\n\n**%s**\n\n*%s · %s%s*\n\n%s\n"
             .formatted(
                 rule.id(),
                 rule.sentence(),
                 severity(rule),
                 rule.source(),
-                rule.citesLimitsPage() ? "[limits](limits.md)" : handoutLink(rule),
+                link.isEmpty() ? "" : " · " + link,
                 entry.meaning());
-    return head + entry.example().map(example -> renderExample(entry, example, pool)).orElse("");
+    return head
+        + otherSentences(rule)
+        + entry.example().map(example -> renderExample(entry, example, pool)).orElse("");
   }
 
   /** Links the heading that begins with the number of the rule's section. */
   private static String handoutLink(RuleEntry rule) {
+    if (rule.handout().isEmpty()) {
+      return "";
+    }
     String heading = "#+ " + Pattern.quote(rule.handout().replace("§", "")) + "\\.? .*";
     for (String page : List.of("../../handout.md", "store.md", "crashes.md")) {
       Path file = ProjectRoot.ofProcess().resolve(FILE).resolveSibling(page);

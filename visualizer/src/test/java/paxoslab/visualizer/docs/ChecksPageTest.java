@@ -151,7 +151,7 @@ class ChecksPageTest {
   /** A picture without its labels would leave the reader to guess. */
   @ParameterizedTest
   @MethodSource("pictured")
-  void everyRequestHasItsLabel(Entry entry) {
+  void everyRequestAndEveryReportedProposalHasItsLabel(Entry entry) {
     // A label may take two lines.
     String texts =
         ChecksPage.picture(entry).orElseThrow().marks(Mark.Words.class).stream()
@@ -167,6 +167,8 @@ class ChecksPageTest {
                 label,
                 label.replaceFirst("^choose ", "learns "),
                 label.replaceFirst("^accept \\d+", "adopts"));
+      } else if (event instanceof TraceEvent.Reply reply && timeline.bringsValue(reply.id())) {
+        assertThat(texts).containsAnyOf(MessageLabel.of(reply.msg(), timeline).text(), "reports");
       }
     }
   }

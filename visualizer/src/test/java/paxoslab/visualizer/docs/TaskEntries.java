@@ -5,6 +5,7 @@ import static paxoslab.visualizer.docs.Entry.said;
 
 import java.util.List;
 import paxoslab.rules.HostRules;
+import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
 
 /** The entries for the API requirements, and for a test's own expectations. */
@@ -168,6 +169,9 @@ final class TaskEntries {
     return List.of(
         said(
             Rules.LESSON,
-            "A test can have its own expectations, such as which value is decided. The rule's id then includes the test's, as in `lesson-A11`."));
+            "A test can have its own expectations, such as which value is decided. The rule's id then includes the test's, as in `lesson-A11`."),
+        said(
+            LabRules.CLAIMS_AGREE,
+            "This applies only if your code calls `env.claim`. In a test without points, a violation fails the test."));
   }
 }

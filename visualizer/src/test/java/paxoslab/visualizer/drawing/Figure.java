@@ -11,6 +11,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
+import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -101,6 +102,7 @@ public final class Figure {
     Box picture = new Box(0, 0, width, height);
     Plan plan = plan(sketch, area, picture);
     Diagram.drawMarks(plan, true);
+    labelReports(plan);
     plan.labels().write(new Labels.Cache());
     names(plan);
     border(sketch, picture);
@@ -112,6 +114,24 @@ public final class Figure {
     Viewport view = Viewport.of(axis, area, 1, axis.at(end), 1);
     Box room = new Box(area.x(), 4, picture.right() - area.x() - 4, area.bottom() - 4);
     return Plan.of(sketch, view, new Labels(sketch, room), end, Content.Run.WHOLE, null, null);
+  }
+
+  /** A figure has no boxes for votes, so a promise that reports a proposal says so. */
+  private void labelReports(Plan plan) {
+    for (Arrow arrow : timeline.arrows()) {
+      int sent = arrow.start();
+      if (timeline.bringsValue(sent) && !plan.hasDisc(sent)) {
+        plan.labels()
+            .at(
+                plan.view().at(sent, arrow.from()),
+                6,
+                LabelSide.ABOVE,
+                plan.label(arrow),
+                new Font(14, false),
+                Theme.LIGHT.text(),
+                Labels.PROOF);
+      }
+    }
   }
 
   private void names(Plan plan) {
