@@ -87,6 +87,13 @@
       <artifactId>commonmark-ext-task-list-items</artifactId>
       <version>${commonmark.version}</version>
     </dependency>
+    <!-- The site's search. It runs in the browser and needs no server. The site has its licence,
+         and no zip includes it. -->
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>fuse.js</artifactId>
+      <version>7.5.0</version>
+    </dependency>
     <!-- The window. JavaFX would choose its build itself, but knows none for Windows on ARM, where
          nothing could be built then. -->
     <dependency>

@@ -20,11 +20,11 @@ import java.util.regex.Pattern;
  */
 record LabClassPath(Map<JarKind, List<Path>> ownEntries, SortedMap<String, byte[]> libraries) {
   /**
-   * The entries to leave out: JavaFX, which is packed separately; the Markdown libraries, which
-   * only a source checkout uses; and jars of sources or unit tests.
+   * The entries to leave out: JavaFX, which is packed separately; the libraries of the website,
+   * which only a source checkout uses; and jars of sources or unit tests.
    */
   private static final Pattern IGNORED =
-      Pattern.compile("javafx.*|commonmark.*|autolink-.*|.*-(sources|tests)\\.jar");
+      Pattern.compile("javafx.*|commonmark.*|autolink-.*|fuse\\.js-.*|.*-(sources|tests)\\.jar");
 
   static LabClassPath of(List<Path> classPath) throws IOException {
     Map<JarKind, List<Path>> parts = new EnumMap<>(JarKind.class);

@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -19,6 +20,7 @@ import org.openqa.selenium.interactions.Actions;
 /** A headless Chromium. */
 final class Browser implements AutoCloseable {
   private static final int MOST_TABS = 80;
+  private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
   private static final String AXE =
       """
@@ -60,6 +62,28 @@ final class Browser implements AutoCloseable {
 
   void reload() {
     driver.navigate().refresh();
+  }
+
+  void back() {
+    driver.navigate().back();
+  }
+
+  void pressWithShift(String key) {
+    new Actions(driver).keyDown(Keys.SHIFT).sendKeys(key).keyUp(Keys.SHIFT).perform();
+  }
+
+  void doubleClick(String selector) {
+    new Actions(driver).doubleClick(driver.findElement(By.cssSelector(selector))).perform();
+  }
+
+  /** Waits until an expression is true, for what a page does after it has loaded a file. */
+  void await(String condition) {
+    long deadline = System.nanoTime() + MAX_WAIT.toNanos();
+    while (!evaluate(condition).equals("true")) {
+      assertThat(deadline - System.nanoTime())
+          .as("the time left for %s at %s", condition, evaluate("location.href"))
+          .isPositive();
+    }
   }
 
   void press(CharSequence... keys) {

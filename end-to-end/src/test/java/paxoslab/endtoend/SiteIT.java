@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openqa.selenium.Keys;
 
-/** A student reads the Paxos lectures of a released site with only a keyboard. */
+/** A student reads and searches a released site, mostly with only a keyboard. */
 @EndToEnd
 @Tag("ci")
 class SiteIT {
@@ -59,8 +59,11 @@ class SiteIT {
       })()
       """;
 
+  private static final String LONG_RUN = "visualizer/src/test/resources/steps/F07-passing.jsonl.gz";
+
   private String chromedriver = "";
   private String frontPage = "";
+  private String longRun = "";
 
   @BeforeAll
   void release(Checkout checkout, @TempDir Path folder) throws Exception {
@@ -69,7 +72,9 @@ class SiteIT {
     chromedriver = found.text().strip();
     Terminal staff = checkout.copyTo(folder);
     staff.write("course.json", "{\"labs\": \"counter A\"}");
-    staff.succeed("./lab release ../release");
+    staff.succeed(
+        "./lab export " + LONG_RUN + " --to ../run.html & ./lab release ../release && wait $!");
+    longRun = folder.resolve("run.html").toUri().toString();
     frontPage = folder.resolve("release/site/index.html").toUri().toString();
   }
 
@@ -102,7 +107,7 @@ class SiteIT {
   }
 
   @Test
-  void neitherAClickNorAWhatIfLosesTheReadersPlace() {
+  void noClickOrDetourLosesTheReadersPlace() {
     try (Browser browser = new Browser(chromedriver, 1280, 720, "light")) {
       browser.open(frontPage.replace("index.html", "lectures/A/00a-one-server.html#slide-3"));
 
@@ -114,7 +119,80 @@ class SiteIT {
       browser.reload();
       browser.click("#forward");
       assertThat(view(browser).fragment).isEqualTo("#slide-3");
+
+      browser.await("!leavesWhatIf");
+      browser.press("w", "2");
+      browser.back();
+      assertThat(view(browser).spoken).startsWith("Slide 3 ");
+
+      browser.press(Keys.END);
+      View lastSlide = view(browser);
+      browser.press("w");
+      browser.doubleClick("#forward");
+      browser.await("!leavesWhatIf");
+      assertThat(view(browser)).isEqualTo(lastSlide);
+
+      browser.open(frontPage.replace("index.html", "lectures/counter/late-copy.html#slide-3"));
+      browser.click("#picture");
+      assertThat(view(browser).asks).isTrue();
+
+      readALongRun(browser);
     }
+  }
+
+  private void readALongRun(Browser browser) {
+    browser.open(longRun);
+    assertThat(view(browser).fragment).isEqualTo("#overview");
+    browser.press(Keys.ARROW_RIGHT, Keys.ARROW_RIGHT);
+    View chapter = view(browser);
+    assertThat(chapter.fragment).isEqualTo("#chapter-2");
+
+    browser.press("e");
+    assertThat(view(browser).fragment).isEqualTo("#chapter-2-step-1");
+    browser.pressWithShift("e");
+    assertThat(view(browser)).isEqualTo(chapter);
+  }
+
+  @Test
+  void theSearchAndTheContentsLeadToWhatAReportNames() throws IOException {
+    try (Browser browser = new Browser(chromedriver, 375, 550, "light")) {
+      browser.open(frontPage.replace("index.html", "lectures/A/09-forgetting.html"));
+      browser.press("t");
+      browser.activate("#open-menu");
+      browser.activate("#to-handout a");
+      awaitPlace(browser, "/handout.html#45-forgetting");
+      assertThat(browser.evaluate("getComputedStyle(document.body).colorScheme")).isEqualTo("dark");
+
+      browser.click("[popovertarget]");
+      browser.click("#contents [href='#42-the-acceptor']");
+      awaitPlace(browser, "/handout.html#42-the-acceptor");
+      assertThat(browser.evaluate("contents.checkVisibility()")).isEqualTo("false");
+
+      browser.press("/", "D06", Keys.ENTER);
+      awaitPlace(browser, "/PartitionLessons.java.html#D06");
+      assertThat(browser.evaluate("document.querySelector(':target + *').textContent"))
+          .contains("@Lesson");
+
+      browser.press(
+          "/", "Having promised n, an acceptor accepts nothing below n. (Paxos", Keys.ENTER);
+      awaitPlace(browser, "/rules.html#promise-kept");
+
+      browser.open(frontPage.replace("index.html", "lectures/counter/late-copy.html"));
+      browser.activate("#open-search");
+      browser.press("forgetting");
+      browser.await("document.querySelector('#search b')?.textContent === '4.5 Forgetting'");
+      browser.assertAccessible();
+      browser.press(Keys.ARROW_DOWN, Keys.ENTER);
+      awaitPlace(browser, "/handout.html#45-forgetting");
+    }
+  }
+
+  /** Waits for an address, whose element must then be in view below the page's bar. */
+  private static void awaitPlace(Browser browser, String address) {
+    browser.await(
+        "location.href.endsWith('%s') && document.readyState === 'complete'".formatted(address));
+    browser.await(
+        "(top => top >= bar.getBoundingClientRect().bottom && top < 200)(document.querySelector(':target').getBoundingClientRect().top)");
   }
 
   private void readFromTheFrontPage(int width, int height, String theme) throws IOException {
@@ -140,7 +218,7 @@ class SiteIT {
           .noneMatch(View::hidesChoice);
       browser.activate("[href^='handout.html#']");
       browser.assertAccessible();
-      browser.activate("[href^='lectures/']");
+      browser.activate("main [href^='lectures/']");
       browser.activate("#show-events");
       browser.assertAccessible();
       browser.activate("#open-menu");

@@ -22,6 +22,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.file.SavedPage;
 import paxoslab.visualizer.playback.narration.Evidence;
+import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.steps.Steps;
@@ -145,6 +146,8 @@ record HtmlExporter(
             Map.entry("@WIDE@", Math.round(wide.width()) + " " + Math.round(wide.height())),
             Map.entry("@NARROW@", Math.round(NARROW_WIDTH) + " " + Math.round(narrow.height())),
             Map.entry("@MENU@", lecture ? "Contents" : "Help"),
+            Map.entry("@HEAD@", links.head()),
+            Map.entry("@TOOLS@", links.tools()),
             Map.entry("@CONTENTS@", links.contents()),
             Map.entry("@STYLE@", PageTemplates.read("replay.css")),
             Map.entry("@SCRIPT@", PageTemplates.read("replay.js")),
@@ -155,6 +158,16 @@ record HtmlExporter(
             Map.entry("@PAGE@", GSON.toJson(data).replace("<", "\\u003c")),
             Map.entry("@TRACE@", SavedPage.element(timeline.trace(), code.isStudents())));
     return PageTemplates.fill("replay.html", texts);
+  }
+
+  /** The sentence or question of each slide of a lecture; none for another run. */
+  List<String> slideTexts() {
+    return exportedSteps.numbers().stream()
+        .filter(_ -> isLecture())
+        .map(number -> exportedSteps.steps().get(number).text())
+        .filter(PageFrames::beginsSlide)
+        .map(Slide::sentence)
+        .toList();
   }
 
   private boolean isLecture() {

@@ -219,8 +219,12 @@ final class PageFrames {
             animation == null || animation.frames.isEmpty() ? null : animation));
   }
 
+  static boolean beginsSlide(Slide text) {
+    return text.kind() != Slide.Kind.ANSWER;
+  }
+
   private void countSlide(Slide text) {
-    if (text.kind() != Slide.Kind.ANSWER) {
+    if (beginsSlide(text)) {
       slideTitles.add(text.sentence());
     }
   }

@@ -104,6 +104,11 @@ public record RunExporter(Timeline timeline, SnapshotOptions options) {
     return HtmlExporter.of(timeline, RunSources.NONE, options).page(links, percent -> {});
   }
 
+  /** The sentence or question of each slide of that page, if the run is a lecture. */
+  public List<String> slideTexts() {
+    return HtmlExporter.of(timeline, RunSources.NONE, options).slideTexts();
+  }
+
   private void shiviz(OutputStream out) throws IOException {
     Writer log = new BufferedWriter(new OutputStreamWriter(out, StandardCharsets.UTF_8));
     ShivizLog.write(timeline.trace(), log);

@@ -7,15 +7,13 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.apache.commons.codec.digest.DigestUtils;
 import paxoslab.cli.common.LabContents;
-import paxoslab.cli.common.LabPrerequisites;
-import paxoslab.lab.Labs;
 import paxoslab.util.Markup;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.release.Site.Chapter;
 
 /**
  * The site's first page: the students' zip, and the labs in order, each with its deadlines,
- * handout, rules and lectures.
+ * handout, rules, tests and lectures.
  *
  * @param references the protocols whose compiled reference solution is in the zip
  */
@@ -23,7 +21,7 @@ record DownloadPage(
     MarkdownPages pages, StudentsZip students, List<Chapter> chapters, List<String> references) {
   private static final String BODY =
       """
-      <main class="front">
+      <div class="front">
       <header>
       <h1>%s</h1>
       <p class="lead">Distributed systems, in lectures that play in your browser and programming labs
@@ -49,8 +47,9 @@ record DownloadPage(
       %s<footer class="quiet">
       <p>%s</p>
       <p>SHA-256 of %s: <code>%s</code></p>
+      <p>The search runs in your browser, with Fuse.js (<a href="%s">its licence</a>), and sends nothing.</p>
       </footer>
-      </main>
+      </div>
       """;
 
   private static final String PREVIEW =
@@ -83,8 +82,9 @@ record DownloadPage(
             sections.stream().skip(1).collect(Collectors.joining()),
             Markup.escape(solutionsNotice()),
             Markup.escape(students.name()),
-            DigestUtils.sha256Hex(zip));
-    return SiteHtml.page(title, "", body);
+            DigestUtils.sha256Hex(zip),
+            SearchIndex.LICENCE);
+    return new SitePage(Site.INDEX, title, /* chapter= */ null, List.of(), body).html(title);
   }
 
   private String solutionsNotice() {
@@ -104,24 +104,21 @@ record DownloadPage(
         .orElse("");
   }
 
-  private String section(Chapter chapter) throws IOException {
+  private static String section(Chapter chapter) {
     LabContents lab = chapter.lab();
     StringBuilder html = new StringBuilder("<section>\n<div>\n<h2>" + Markup.escape(lab.title()));
-    String rules = "";
     if (chapter.handout() != null) {
-      boolean isPart = LabPrerequisites.isPart(lab.name());
-      String rulesPage = (isPart ? "docs/student" : Labs.FOLDER + "/" + lab.name()) + "/rules.md";
-      // Handouts and commands call a lab by this name.
-      String name = (isPart ? "part " : "lab ") + lab.name();
-      html.append(" <span class=\"quiet\">").append(Markup.escape(name)).append("</span>");
-      rules = " · " + pages.link(rulesPage, "Rules");
+      html.append(" <span class=\"quiet\">")
+          .append(Markup.escape(chapter.label()))
+          .append("</span>");
     }
     html.append("</h2>\n");
     for (String sentence : chapter.terms()) {
       html.append("<p>").append(Markup.escape(sentence)).append("</p>\n");
     }
     return html
-        + SiteContents.entries(chapter, "", rules, null)
+        + SiteContents.pagesOf(chapter, "")
+        + SiteContents.lecturesOf(chapter, "", /* current= */ null)
         + "</div>\n"
         + preview(chapter)
         + "</section>\n";

@@ -16,7 +16,7 @@ import paxoslab.util.Markup;
  * @param siteLink maps a link of the page to one of the site, or to null if it leads nowhere
  */
 record InlineHtml(IOFunction<String, @Nullable String> siteLink) {
-  static final String COMMENT = "(?s:<!--.*?-->)";
+  private static final String COMMENT = "(?s:<!--.*?-->)";
 
   private static final String TAGS =
       "a|b|blockquote|br|code|dd|del|details|div|dl|dt|em|h[1-6]|hr|i|img|ins|kbd|li|mark|ol|p|"
@@ -30,6 +30,11 @@ record InlineHtml(IOFunction<String, @Nullable String> siteLink) {
   private static final Pattern MARKUP =
       Pattern.compile(
           "%s|<(/?(?:%s))((?:%s)*)\\s*/?>|[<>]".formatted(COMMENT, TAGS, ATTRIBUTE.pattern()));
+
+  /** What a reader sees of some HTML, without its tags and comments. */
+  static String text(String html) {
+    return MARKUP.matcher(html).replaceAll(markup -> markup.group().length() == 1 ? "$0" : "");
+  }
 
   String filter(String html) throws IOException {
     StringBuilder safe = new StringBuilder();

@@ -7,52 +7,59 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
-import org.commonmark.ext.heading.anchor.IdGenerator;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.HtmlInline;
 import org.commonmark.node.Image;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
-import org.commonmark.renderer.text.TextContentRenderer;
 import org.jspecify.annotations.Nullable;
 import paxoslab.bundle.FileTexts;
 import paxoslab.util.Markup;
+import paxoslab.visualizer.release.SearchIndex.Entry;
+import paxoslab.visualizer.release.SearchIndex.Kind;
+import paxoslab.visualizer.release.Site.Chapter;
+import paxoslab.visualizer.release.SitePage.Landmark;
 
 /**
- * Publishes the students' Markdown files as web pages, with every file that they link to. Each
- * keeps its place in the tree, so relative links stay valid.
+ * Publishes the students' Markdown files as web pages, with every file that they link to, and adds
+ * them to the search. Each keeps its place in the tree, so relative links stay valid.
  */
 final class MarkdownPages {
-  /** A page with this many sections and subsections gets a list of them. */
-  private static final int MIN_LISTED_SECTIONS = 3;
+  private static final String GALLERY = "gallery/README.md";
 
-  /** A rendered heading of a section or subsection, with its level, its id and its content. */
-  private static final Pattern SECTION = Pattern.compile("<h([23]) id=\"([^\"]*)\">(.*?)</h\\1>");
+  /** A section of a handout. Its address is relative to the site's folder. */
+  record SectionLink(String title, String address) {}
 
   private final Path studentsFolder;
   private final Path siteFolder;
   private final String siteTitle;
+  private final SiteContents contents;
   private final List<Site.Lecture> lectures;
+  private final SearchIndex index;
   private final Set<Path> published = new HashSet<>();
+  private final Map<Site.Lecture, SectionLink> sectionByLecture = new HashMap<>();
 
   /**
    * Prepares the pages.
    *
    * @param studentsFolder the students' tree; no other file is read
    * @param siteFolder the site's folder
-   * @param lectures the lectures that have a page. A link to a lecture's trace, or to its section
-   *     in a gallery's README, is redirected to that page
+   * @param contents the labs. A link to the trace of one of their lectures, or to its section in a
+   *     gallery's README, is redirected to the lecture's page
    */
-  MarkdownPages(Path studentsFolder, Path siteFolder, List<Site.Lecture> lectures)
+  MarkdownPages(Path studentsFolder, Path siteFolder, SiteContents contents, SearchIndex index)
       throws IOException {
-    this.lectures = lectures;
+    this.contents = contents;
+    this.lectures = contents.lectures();
+    this.index = index;
     this.studentsFolder = studentsFolder.normalize();
     this.siteFolder = siteFolder;
     this.siteTitle = title(parse(studentsFolder.resolve(Site.README)), "Paxos Lab");
@@ -65,7 +72,20 @@ final class MarkdownPages {
 
   /** The path under which a file is published. */
   static String pageOf(String path) {
-    return path.replaceFirst("\\.md$|(?<=\\.java)$", ".html");
+    return isSource(path) ? path + ".html" : path.replaceFirst("\\.md$", ".html");
+  }
+
+  /** True for Java, and for a text such as {@code LICENSE}, which a browser would download. */
+  private static boolean isSource(String path) {
+    return path.endsWith(".java") || SourcePage.nameOf(path).matches("[A-Z]+");
+  }
+
+  /**
+   * The section that a lecture is about, once its lab's handout is published. It is the last one
+   * that links to the lecture, because a handout's start only says where to begin.
+   */
+  @Nullable SectionLink sectionOf(Site.Lecture lecture) {
+    return sectionByLecture.get(lecture);
   }
 
   /** A link from the site's folder to a file, which is published; only text if students lack it. */
@@ -81,25 +101,103 @@ final class MarkdownPages {
       Path target = siteFolder.resolve(pageOf(path));
       Files.createDirectories(target.getParent());
       if (path.endsWith(".md")) {
-        Files.writeString(target, renderMarkdown(file));
-      } else if (path.endsWith(".java")) {
-        String source =
-            "<h1>%s</h1>\n<p>The zip has this file as <code>%s</code>.</p>\n<pre tabindex=\"0\"><code>%s</code></pre>\n";
-        String name = file.getFileName().toString();
-        String html =
-            source.formatted(
-                Markup.escape(name), Markup.escape(path), Markup.escape(FileTexts.read(file)));
-        Files.writeString(target, page(file, name, html));
+        Files.writeString(target, markdownPage(path).html(siteTitle));
+      } else if (isSource(path)) {
+        Files.writeString(target, sourcePage(path).html(siteTitle));
       } else {
         Files.copy(file, target);
       }
     }
   }
 
+  private SitePage sourcePage(String path) throws IOException {
+    List<String> lines = FileTexts.read(studentsFolder.resolve(path)).lines().toList();
+    SourcePage source = new SourcePage(path, lines, contents.testsIn(path));
+    Chapter chapter = contents.chapterOf(path);
+    String name = SourcePage.nameOf(path);
+    index.add(
+        new Entry(
+            Kind.SOURCE,
+            SiteHtml.url(pageOf(path)),
+            chapter == null ? null : chapter.lab().name(),
+            chapter == null ? siteTitle : chapter.lab().title(),
+            name,
+            /* summary= */ null,
+            path));
+    return new SitePage(pageOf(path), name, chapter, source.landmarks(), source.html());
+  }
+
   /** Converts a Markdown file to HTML, and publishes every file that it links to. */
-  private String renderMarkdown(Path file) throws IOException {
+  private SitePage markdownPage(String path) throws IOException {
+    Path file = studentsFolder.resolve(path);
     Node document = parse(file);
-    String title = title(document, siteTitle);
+    Chapter chapter = contents.chapterOf(path);
+    String title = pageTitle(path, document, chapter);
+    List<PageSection> sections = PageSection.of(document);
+    List<Landmark> landmarks = new ArrayList<>();
+    for (PageSection section : sections) {
+      if (section.level() == 2 || section.level() == 3) {
+        landmarks.add(
+            new Landmark(
+                section.fragment(), section.level(), section.title(title), section.summary()));
+      }
+      // A gallery only lists lectures, which have their own entries.
+      if (!path.endsWith(GALLERY)) {
+        index.add(entry(path, title, chapter, section));
+      }
+    }
+    redirectLinks(file, document);
+    ImpliedLinks.addToLectures(document, lectures, studentsFolder, pathToRoot(file));
+    if (chapter != null && chapter.lab().handout().equals(path)) {
+      ImpliedLinks.addToTests(document, chapter.tests(), pathToRoot(file));
+      findSectionsOfLectures(chapter, sections, title);
+    }
+    return new SitePage(pageOf(path), title, chapter, landmarks, GitHubMarkdown.render(document));
+  }
+
+  /** The first heading, or the file's name if that heading is only the course's title. */
+  private String pageTitle(String path, Node document, @Nullable Chapter chapter) {
+    String heading = title(document, siteTitle);
+    if (heading.equals(siteTitle)) {
+      String name = SourcePage.nameOf(path).replaceFirst("\\.md$", "");
+      return name.replaceFirst("^handout$", "Main handout");
+    }
+    return chapter != null && path.endsWith(GALLERY) && !heading.contains(chapter.lab().title())
+        ? chapter.lab().title() + ": " + heading
+        : heading;
+  }
+
+  private static Entry entry(
+      String path, String pageTitle, @Nullable Chapter chapter, PageSection section) {
+    boolean isRule = section.summary() != null && SourcePage.nameOf(path).equals(Site.RULES);
+    return new Entry(
+        isRule ? Kind.RULE : Kind.HANDOUT,
+        SiteHtml.url(pageOf(path)) + section.fragment(),
+        chapter == null ? null : chapter.lab().name(),
+        isRule && chapter != null ? chapter.lab().title() : pageTitle,
+        section.title(pageTitle),
+        section.summary(),
+        section.body());
+  }
+
+  private void findSectionsOfLectures(Chapter chapter, List<PageSection> sections, String title) {
+    String handout = pageOf(chapter.lab().handout());
+    for (Site.Lecture lecture : chapter.lectures()) {
+      String address = SiteHtml.pathToRoot(handout) + SiteHtml.url(lecture.page());
+      sections.reversed().stream()
+          .filter(section ->
+              section
+                  .nodes()
+                  .anyMatch(node ->
+                      node instanceof Link link && link.getDestination().startsWith(address)))
+          .map(section ->
+              new SectionLink(section.title(title), SiteHtml.url(handout) + section.fragment()))
+          .findFirst()
+          .ifPresent(section -> sectionByLecture.put(lecture, section));
+    }
+  }
+
+  private void redirectLinks(Path file, Node document) throws IOException {
     InlineHtml html = new InlineHtml(destination -> publishLinkTarget(file, destination));
     for (Node node : descendants(document)) {
       if (node instanceof Link link) {
@@ -113,31 +211,6 @@ final class MarkdownPages {
         block.setLiteral(safe.isEmpty() || safe.startsWith("<") ? safe : "<p>" + safe + "</p>");
       }
     }
-    return page(file, title, withContents(GitHubMarkdown.render(document)));
-  }
-
-  private String page(Path file, String title, String html) {
-    String home = SiteHtml.link(pathToRoot(file) + Site.INDEX, siteTitle);
-    return SiteHtml.page(
-        title, pathToRoot(file), "<nav>%s</nav>\n<main>\n%s</main>\n".formatted(home, html));
-  }
-
-  /** Inserts a list of a long page's sections before the first one. */
-  private static String withContents(String html) {
-    List<MatchResult> sections = SECTION.matcher(html).results().toList();
-    if (sections.size() < MIN_LISTED_SECTIONS) {
-      return html;
-    }
-    StringBuilder list =
-        new StringBuilder("<details class=\"contents\" open><summary>Contents</summary><ul>\n");
-    for (MatchResult heading : sections) {
-      String title = heading.group(3).replaceAll("</?a\\b[^>]*>", "");
-      list.append(
-          "<li class=\"h%s\"><a href=\"#%s\">%s</a></li>\n"
-              .formatted(heading.group(1), heading.group(2), title));
-    }
-    int start = sections.getFirst().start();
-    return html.substring(0, start) + list + "</ul></details>\n" + html.substring(start);
   }
 
   /** The relative path from a page to the site's folder. */
@@ -184,14 +257,15 @@ final class MarkdownPages {
    */
   private static @Nullable Path traceOfGallerySection(Path page, @Nullable String section)
       throws IOException {
-    if (section == null || !page.endsWith("gallery/README.md")) {
+    if (section == null || !page.endsWith(GALLERY)) {
       return null;
     }
-    IdGenerator ids = IdGenerator.builder().build();
+    Node document = parse(page);
+    Map<Node, String> ids = GitHubMarkdown.headingIds(document);
     boolean inSection = false;
-    for (Node node : descendants(parse(page))) {
+    for (Node node : descendants(document)) {
       if (node instanceof Heading) {
-        inSection = ids.generateId(text(node)).equals(section);
+        inSection = section.equals(ids.get(node));
       } else if (inSection && node instanceof Image picture) {
         return page.resolveSibling(picture.getDestination().replaceFirst("\\.png$", ".jsonl"));
       }
@@ -219,15 +293,7 @@ final class MarkdownPages {
     return descendants(document).stream()
         .filter(Heading.class::isInstance)
         .findFirst()
-        .map(MarkdownPages::text)
+        .map(GitHubMarkdown::text)
         .orElse(fallback);
-  }
-
-  private static String text(Node heading) {
-    return TextContentRenderer.builder()
-        .build()
-        .render(heading)
-        .replaceAll(InlineHtml.COMMENT, "")
-        .strip();
   }
 }

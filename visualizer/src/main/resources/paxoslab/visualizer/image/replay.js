@@ -17,6 +17,8 @@ let step = page.first, timer = 0, animation = 0, pause = USUAL_PAUSE, overviewSc
 
 // The message whose what-if covers the slide, if one does.
 let offer;
+// True while the browser leaves the history entry of a what-if that a key or button has closed.
+let leavesWhatIf = false;
 
 const nextStop = () => stops.includes(step) ? stops[stops.indexOf(step) + 1] : stops.find(stop => steps[stop].number >= steps[step].number);
 const previousStop = () => stops.includes(step) ? stops[stops.indexOf(step) - 1] : stops.findLast(stop => steps[stop].number < steps[step].number);
@@ -51,7 +53,9 @@ function showAddress() {
   const [, number, key] = location.hash.match(/^#what-if-(\d+)(?:-(\d))?$/) ?? [];
   const wanted = page.whatIfs[number - 1];
   if (wanted) {
-    show(history.state?.step ?? stops.findLast(stop => steps[stop].id <= wanted.note) ?? page.first);
+    const {step: slide, hasOwnEntry} = history.state ?? {};
+    show(slide ?? stops.findLast(stop => steps[stop].id <= wanted.note) ?? page.first);
+    history.replaceState({hasOwnEntry}, "");
     return showWhatIf(wanted, key);
   }
   const named = steps.findIndex(({id}, i) => [address(i), `#${id}`].includes(location.hash));
@@ -164,7 +168,7 @@ function showWhatIf(wanted, key) {
   announce();
   (fates.querySelector("[aria-pressed=true]") ?? fates.firstChild).focus({preventScroll: true});
   scrollTo(0, 0);
-  history.replaceState({chosen, step}, "", `#what-if-${page.whatIfs.indexOf(offer) + 1}${fate ? `-${key}` : ""}`);
+  history.replaceState({...history.state, chosen, step}, "", `#what-if-${page.whatIfs.indexOf(offer) + 1}${fate ? `-${key}` : ""}`);
 }
 
 function fateButton({key, label}, pressed) {
@@ -179,7 +183,17 @@ function fateButton({key, label}, pressed) {
 function nextWhatIf() {
   const all = page.whatIfs;
   const next = offer ? all[all.indexOf(offer) + 1] : all.findLast(({note}) => note <= steps[step].id);
-  if (all.length > 0) showWhatIf(next ?? all[0]);
+  if (all.length === 0) return;
+  // The browser's Back then returns to the slide.
+  if (!offer) history.pushState({hasOwnEntry: true}, "");
+  leavesWhatIf = false;
+  showWhatIf(next ?? all[0]);
+}
+
+function closeWhatIf() {
+  leavesWhatIf = history.state?.hasOwnEntry === true;
+  show(step);
+  if (leavesWhatIf) history.back();
 }
 
 // Shows a frame. The keys then follow the given list if it has that frame, and otherwise the page's own steps.
@@ -240,7 +254,7 @@ function announce() {
 }
 
 function forward() {
-  if (offer) return show(step);
+  if (offer) return closeWhatIf();
   if (animation) return endFilm();
   if (nextStop() === undefined) {
     if (page.next) location.assign(page.next);
@@ -255,7 +269,7 @@ function forward() {
 }
 
 function backward() {
-  if (offer) show(step);
+  if (offer) closeWhatIf();
   else if (previousStop() !== undefined) show(previousStop());
   else if (page.previous) location.assign(page.previous + "#end");
 }
@@ -412,6 +426,13 @@ document.onkeydown = event => {
 document.onmousedown = event => {
   if (event.target.closest(":is(header, footer) button")) event.preventDefault();
 };
+// If a click has changed what the buttons do, the second half of a double click was meant for the old ones.
+let labelAtLastClick;
+document.addEventListener("click", click => {
+  const label = element("forward").textContent;
+  if (click.detail > 1 && label !== labelAtLastClick) click.stopPropagation();
+  labelAtLastClick = label;
+}, {capture: true});
 element("forward").onclick = () => offer || animation || page.next || nextStop() !== undefined ? forward() : keys.Home();
 element("previous").onclick = backward;
 element("back").onclick = isLecture ? previousEvent : backward;
@@ -424,7 +445,10 @@ element("open-menu").onclick = () => element("menu").showModal();
 element("outline").onclick = () => element("menu").close();
 element("message").addEventListener("click", ({target}) => target === element("message") && target.close());
 element("show-events").onclick = ({target}) => target.setAttribute("aria-expanded", !element("events").toggleAttribute("hidden"));
-element("picture").onclick = ({target}) => target.dataset.fields ? showFields(target) : offer || onOverview() || forward();
+element("picture").onclick = ({target}) => {
+  if (target.dataset.fields) showFields(target);
+  else if (animation || !(offer || onOverview() || steps[step].kind === "QUESTION")) forward();
+};
 element("to-overview").onclick = showOverview;
 element("more").onclick = showMore;
 element("less").onclick = showLess;
@@ -435,7 +459,11 @@ scroller.onscroll = () => {
 };
 side.addEventListener("click", ({target}) => target.tagName === "BUTTON" && choose(target));
 slider.oninput = () => show(stops[slider.value] ?? step);
-window.onhashchange = showAddress;
+window.onpopstate = () => {
+  if (leavesWhatIf) history.replaceState({chosen}, "", currentAddress());
+  else showAddress();
+  leavesWhatIf = false;
+};
 
 page.slides.forEach((sentence, i) => {
   const link = Object.assign(document.createElement("a"), {href: `#slide-${i + 1}`, textContent: sentence});

@@ -6,13 +6,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import paxoslab.cli.common.LabContents;
+import paxoslab.visualizer.release.MarkdownPages.SectionLink;
 
 class MarkdownPagesTest {
   @TempDir private Path folder;
+  private @Nullable SectionLink sectionOfLecture;
 
   private void put(String path, String text) throws IOException {
     Files.createDirectories(folder.resolve(path).getParent());
@@ -21,13 +25,26 @@ class MarkdownPagesTest {
 
   private String publish(String readme) throws IOException {
     put("tree/README.md", readme);
-    new MarkdownPages(
+    Site.Lecture lecture =
+        new Site.Lecture("Votes", folder.resolve("tree/gallery/a.jsonl"), "lectures/A/a & b.html");
+    Site.Chapter chapter =
+        new Site.Chapter(
+            new LabContents("A", "Paxos", List.of(), "README.md", List.of(), List.of()),
+            "README.html",
+            /* rules= */ null,
+            List.of(),
+            List.of(new VisibleTest("A01", "One <vote>", "Votes", "A.votes", "tests/A.java", 5)),
+            List.of(lecture));
+    SearchIndex index = new SearchIndex();
+    MarkdownPages pages =
+        new MarkdownPages(
             folder.resolve("tree"),
             folder.resolve("site"),
-            List.of(
-                new Site.Lecture(
-                    "Votes", folder.resolve("tree/gallery/a.jsonl"), "lectures/A/a & b.html")))
-        .publish("README.md");
+            new SiteContents(List.of(chapter)),
+            index);
+    pages.publish("README.md");
+    index.write(folder.resolve("site"), List.of("A"));
+    sectionOfLecture = pages.sectionOf(lecture);
     return Files.readString(folder.resolve("site/README.html"));
   }
 
@@ -60,8 +77,8 @@ class MarkdownPagesTest {
   void markupStaysTextAndCommentsAreDropped() throws IOException {
     assertThat(
             publish("# List<String>\n\n<script>x()</script>\n\nPaxos<!--base--> [a](javascript:x)"))
-        .contains("List&lt;String&gt;</h1>", "<title>List&lt;String&gt;</title>", "&lt;script&gt;")
-        .doesNotContain("<script", "base", "javascript:");
+        .contains("List&lt;String&gt;</h1>", "List&lt;String&gt;</title>", "&lt;script&gt;")
+        .doesNotContain("<script>", "base", "javascript:");
   }
 
   @Test
@@ -86,33 +103,78 @@ class MarkdownPagesTest {
   }
 
   @Test
-  void aLongPageListsItsSectionsBeforeTheFirst() throws IOException {
-    String sections = "## 1. One\n### 1.1 `A<B>`\n## [Two](#1-one)\n## Two\n";
+  void theContentsListEachSectionWithItsBoldSentence() throws IOException {
+    String sections = "## 1. One\n### 1.1 `A<B>`\n## [Two](#1-one)\n## Two\n**Vote once.**\n";
 
     assertThat(publish("# Title\nFirst words.\n" + sections))
         .containsSubsequence(
-            "First words.",
             "<a href=\"#1-one\">1. One</a>",
-            "<a href=\"#11-ab\">1.1 <code>A&lt;B&gt;</code></a>",
+            "<a href=\"#11-ab\">1.1 A&lt;B&gt;</a>",
             "<a href=\"#two\">Two</a>",
-            "<a href=\"#two-1\">Two</a>",
-            "<h2 id=\"1-one\">");
-    assertThat(publish("# Title\n## One\n## Two")).doesNotContain("href=\"#");
+            "<a href=\"#two-1\"><small>Two</small> Vote once.</a>",
+            "<h2 id=\"1-one\">",
+            "<h2 id=\"two-1\">");
   }
 
   @Test
-  void aLinkedSourceFileBecomesAPage() throws IOException {
-    put("tree/tests/A.java", "List<String> a;");
+  void aSourceFileHasAnAddressForEachLineAndTest() throws IOException {
+    put(
+        "tree/tests/A.java",
+        "class A {\r\n  List<String> a;\r\n  /** Votes. */\r\n  @Lesson\r\n  void votes() {}\r\n}");
 
     assertThat(publish("[A](tests/A.java)")).contains("href=\"tests/A.java.html\"");
     assertThat(folder.resolve("site/tests/A.java.html"))
         .content()
-        .contains("List&lt;String&gt; a;");
+        .contains("<a href=\"#A01\"><small>A01</small> One &lt;vote&gt;</a>")
+        .containsSubsequence(
+            "id=\"L2\"", "List&lt;String&gt; a;", "id=\"A01\"", "id=\"L3\"", "Votes.", "id=\"L6\"");
+  }
+
+  @Test
+  void theLicenceIsAPage() throws IOException {
+    put("tree/LICENSE", "Permission is granted");
+
+    assertThat(publish("[licence](LICENSE)")).contains("href=\"LICENSE.html\"");
+    assertThat(folder.resolve("site/LICENSE.html")).content().contains("Permission is granted");
+  }
+
+  @Test
+  void aHandoutLinksTheIdsOfItsTestsButNoOtherWord() throws IOException {
+    assertThat(publish("Run A01, not A012, A02, `A01` or [A01](#x)."))
+        .contains("href=\"tests/A.java.html#A01\">A01</a>, not A012, A02, <code>A01</code> or")
+        .containsOnlyOnce("#A01");
+  }
+
+  @Test
+  void aCommandThatOpensALectureLeadsToItsPage() throws IOException {
+    assertThat(publish("```sh\n./lab view gallery/a.jsonl\n```\n`./lab view gallery/b.jsonl`"))
+        .contains("href=\"lectures/A/a%20%26%20b.html\">Start", "gallery/b.jsonl")
+        .doesNotContain("gallery/a.jsonl");
+  }
+
+  @Test
+  void aLectureBelongsToTheLastSectionThatLinksToIt() throws IOException {
+    put("tree/gallery/a.jsonl", "{}");
+
+    publish(
+        "# Lab\n[begin](gallery/a.jsonl)\n## 1. Votes\n- [see](gallery/a.jsonl#slide-2)\n## End");
+
+    assertThat(sectionOfLecture).isEqualTo(new SectionLink("1. Votes", "README.html#1-votes"));
   }
 
   @Test
   void tablesAreRendered() throws IOException {
-    assertThat(publish("| topic | points |\n|---|---|\n| all | 760 |")).contains("<td>760</td>");
+    assertThat(publish("| topic | points |\n|---|---|\n| all | 760 |"))
+        .contains(">760</td>")
+        .doesNotContain("class=\"wide\"");
+  }
+
+  @Test
+  void eachCellOfAWideTableNamesItsColumn() throws IOException {
+    assertThat(
+            publish(
+                "| id | `the` \"rule\" |\n|---|---|\n| once | %s |".formatted("word ".repeat(20))))
+        .contains("class=\"wide\"", "<td data-column=\"the &quot;rule&quot;\">word");
   }
 
   @Test
@@ -165,6 +227,10 @@ class MarkdownPagesTest {
       })
   void onlyCommentsAreDropped(String page) throws IOException {
     assertThat(publish(page)).containsOnlyOnce("Work alone").doesNotContain("secret");
+    assertThat(folder.resolve("site/search/index.js"))
+        .content()
+        .contains("Work alone")
+        .doesNotContain("secret");
   }
 
   @Test

@@ -1,7 +1,11 @@
 package paxoslab.visualizer.release;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.Gson;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -10,6 +14,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -27,6 +32,13 @@ import paxoslab.cli.common.LabContents;
 import paxoslab.cli.common.Surroundings;
 import paxoslab.config.ProjectRoot;
 import paxoslab.lab.Labs;
+import paxoslab.rules.HostRules;
+import paxoslab.rules.LabRules;
+import paxoslab.rules.RuleEntry;
+import paxoslab.rules.Rules;
+import paxoslab.runner.LessonMethod;
+import paxoslab.store.Assignment;
+import paxoslab.store.Part;
 import paxoslab.trace.Trace;
 import paxoslab.util.files.Folders;
 import paxoslab.visualizer.image.ExportKind;
@@ -55,8 +67,24 @@ class ReleaseCommandTest {
     Files.writeString(
         project.resolve("course.json"),
         """
-        {"assignment": "R&D <4711>", "labs": [{"lab": "counter", "due": "2027-02-07T23:59:00+01:00"}]}
+        {"assignment": "R&D <4711>", "labs": [{"lab": "counter", "due": "2027-02-07T23:59:00+01:00"}],
+         "lessons": [{"id": "Y01", "points": 5}, {"id": "Y71", "points": 5}]}
         """);
+    writeTest(project, "lessons/src/Ours.java", "", "Y01", "Adds a marmoset");
+    writeTest(project, "lessons/src/hidden/Quiz.java", "package hidden;", "Y71", "Adds an axolotl");
+    writeTest(
+        project,
+        "labs/counter/hidden/Exam.java",
+        "package counter.hidden;",
+        "Y72",
+        "Adds a pangolin");
+    Files.writeString(
+        Files.createDirectories(project.resolve("docs/staff")).resolve("plan.md"), "# A quokka");
+    Files.writeString(project.resolve("secret.txt"), "narwhal");
+    Files.writeString(
+        project.resolve("labs/counter/handout.md"),
+        "\n<!-- a wombat -->\n\n[Our plan](../../docs/staff/plan.md), [our exam](hidden/Exam.java)\n",
+        StandardOpenOption.APPEND);
     Path own = Files.createDirectory(project.resolve("docs/gallery/yours"));
     Files.copy(ROOT.resolve("labs/counter/gallery/late-copy.jsonl"), own.resolve("01-own.jsonl"));
     Path site = folder.resolve("release/site");
@@ -75,6 +103,24 @@ class ReleaseCommandTest {
     }
     assertThat(site.resolve("labs/raft")).doesNotExist();
     assertThat(files(site.resolve("lectures"), ".html")).hasSize(runs("counter").size() + 1);
+
+    // The hidden tests count, but no page and no entry of the search knows more than their points.
+    assertThat(site.resolve("labs/counter/handout.html")).content().contains("Hidden tests");
+    assertThat(searchEntries(site))
+        .filteredOn(entry -> entry.kind() == SearchIndex.Kind.TEST)
+        .extracting(SearchIndex.Entry::title)
+        .containsExactlyInAnyOrderElementsOf(
+            Stream.concat(
+                    Assignment.of("counter", ROOT).lessons().stream().map(LessonMethod::id),
+                    Stream.of("Y01"))
+                .toList());
+    for (Path file : Folders.files(site)) {
+      if (!file.toString().matches(".*\\.(zip|png)")) {
+        assertThat(Files.readString(file))
+            .as("%s", file)
+            .doesNotContainPattern("\\bY7[12]\\b|axolotl|pangolin|quokka|narwhal|wombat");
+      }
+    }
     assertIsCompleteWithoutSolutions(site);
   }
 
@@ -93,11 +139,65 @@ class ReleaseCommandTest {
     }
     assertThat(site.resolve("index.html"))
         .content()
-        .contains(">part A<", "href=\"docs/student/rules.html\"")
+        .contains(">part A<", ">part C<", "href=\"docs/student/rules.html\"")
         .contains("class=\"button\" href=\"lectures/counter/");
     assertThat(site.resolve("tests/java/paxoslab/graded/OneProposerLessons.java.html")).exists();
+    Map<SearchIndex.Kind, List<String>> titles =
+        searchEntries(site).stream()
+            .collect(
+                groupingBy(SearchIndex.Entry::kind, mapping(SearchIndex.Entry::title, toList())));
+    for (LabContents lab : LabContents.all(project)) {
+      assertThat(titles.get(SearchIndex.Kind.TEST))
+          .containsAll(
+              Assignment.of(lab.name(), ROOT).lessons().stream()
+                  .filter(test -> !test.isWithheld())
+                  .map(LessonMethod::id)
+                  .toList());
+    }
+    assertThat(titles.get(SearchIndex.Kind.RULE))
+        .containsAll(
+            Stream.concat(Rules.ALL.stream(), LabRules.ALL.stream())
+                .filter(rule -> !rule.equals(HostRules.MESSAGE_FROZEN))
+                .map(RuleEntry::id)
+                .toList());
+    assertThat(site.resolve("docs/student/crashes.html"))
+        .content()
+        .contains(Part.D.lessons().stream().map(test -> test.topicTitle() + "</td>").toList());
     assertThat(site.getParent().toFile().list()).containsOnly("site", ".written");
     assertIsCompleteWithoutSolutions(site);
+  }
+
+  private static void writeTest(Path project, String path, String header, String id, String title)
+      throws IOException {
+    Path file = project.resolve(path);
+    Files.createDirectories(file.getParent());
+    Files.writeString(
+        file,
+        """
+        %s
+        import counter.api.Adder;
+        import paxoslab.junit.*;
+
+        public class %s {
+          @Lesson(id = "%s", title = "%s", points = 5)
+          public void adds(@Servers(value = 1, clients = 1) Service<Adder> service) {
+            service.client(0).ask(adder -> adder.add(%d));
+            service.await();
+          }
+        }
+        """
+            .formatted(
+                header,
+                file.getFileName().toString().replace(".java", ""),
+                id,
+                title,
+                title.length()));
+  }
+
+  private static List<SearchIndex.Entry> searchEntries(Path site) throws IOException {
+    String script = Files.readString(site.resolve("search/index.js"));
+    String json = script.substring(script.indexOf('['), script.lastIndexOf(';'));
+    return List.of(new Gson().fromJson(json, SearchIndex.Entry[].class));
   }
 
   /** Entities hide the name from the check of the zip, but not from readers of the site. */
@@ -136,7 +236,9 @@ class ReleaseCommandTest {
     StudentsZip zip = new StudentsZip(Files.createFile(folder.resolve("a.zip")), folder);
 
     Files.writeString(folder.resolve(Site.README), "# Labs");
-    MarkdownPages pages = new MarkdownPages(folder, folder.resolve("site"), List.of());
+    MarkdownPages pages =
+        new MarkdownPages(
+            folder, folder.resolve("site"), new SiteContents(List.of()), new SearchIndex());
     assertThat(new DownloadPage(pages, zip, List.of(), List.of("Raft")).html())
         .contains("the reference Raft")
         .doesNotContain("no solutions");
@@ -146,7 +248,14 @@ class ReleaseCommandTest {
     for (Path page : files(site, ".html")) {
       LINK.matcher(Files.readString(page))
           .results()
+          // A line's link to itself needs no search through the page.
+          .filter(link -> !link.group(2).matches("#L\\d+"))
           .forEach(link -> assertWorksOffline(site, page, link.group(1), link.group(2)));
+    }
+    for (SearchIndex.Entry entry : searchEntries(site)) {
+      // A lecture's script resolves the address of a slide.
+      String address = entry.address().replaceFirst("#slide-\\d+$", "");
+      assertWorksOffline(site, site.resolve("index.html"), "href", address);
     }
     for (Path lecture : files(site.resolve("lectures"), ".html")) {
       assertThat(TraceFile.open(lecture).trace().header().solution()).isNull();
@@ -159,7 +268,8 @@ class ReleaseCommandTest {
     try (ZipFile zip = new ZipFile(zips.getFirst().toFile())) {
       assertThat(zip.stream().map(ZipEntry::getName))
           .anyMatch(name -> name.endsWith("/lab"))
-          .noneMatch(name -> name.matches(".*/(reference|faults|hidden|commonmark|autolink).*"));
+          .noneMatch(
+              name -> name.matches(".*/(reference|faults|hidden|commonmark|autolink|fuse\\.js).*"));
       String top = zips.getFirst().getFileName().toString().replace(".zip", "");
       assertThat(zip.getInputStream(zip.getEntry(top + "/lib/THIRD-PARTY.txt")))
           .asString(StandardCharsets.UTF_8)
