@@ -172,8 +172,8 @@ final class AcceptorLaws {
             .asks("Does {p} wait between comparing a ballot and updating its state?")
             .breaks(
                 headline("{p} accepted %s", describe(proposal))
-                    .sentence(
-                        "While it handled that request, it promised ballot %d without reporting this proposal",
+                    .clause(
+                        "although it had meanwhile promised ballot %d without reporting this proposal",
                         promise.args().ballot()),
                 promise.moment());
         return;

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import paxoslab.check.store.StoreChecks;
 import paxoslab.rules.Cause;
 import paxoslab.rules.ViolationCause;
@@ -36,6 +38,11 @@ public final class ViolationHeadline {
 
   /** The number of characters that fit in two lines of a small window, and usually in one. */
   private static final int MAX_WIDE_LENGTH = 110;
+
+  private static final int MAX_SLIDE_LENGTH = 160;
+
+  /** A text up to its first colon that is outside quotation marks. */
+  private static final Pattern FIRST_PART = Pattern.compile("(?:[^\"]|\"[^\"]*+\"){20,200}?(?=: )");
 
   /** Headlines for the rules whose name already says what went wrong, whatever the cause. */
   private static final Map<String, String> PREFERRED_BY_RULE =
@@ -119,7 +126,7 @@ public final class ViolationHeadline {
           Map.entry("values-released", "{p} holds a value of a forgotten instance"),
           Map.entry("unsendable-value", "{p} used a value that can't be sent"),
           Map.entry("exception-escaped", "Uncaught exception at {p}"),
-          Map.entry("start-returns", "{p}'s start waited"),
+          Map.entry("start-returns", "{p} waited in a call that must return immediately"),
           Map.entry("refused", "The solution has forbidden code"),
           Map.entry("handler-deadlock", "A handler of {p} doesn't return"),
           Map.entry("lock-held-while-waiting", "{p} held a lock while it waited"),
@@ -167,19 +174,34 @@ public final class ViolationHeadline {
    * summary or the rule's title, the check's unabridged summary replaces it, provided that it fits.
    */
   public static String wideText(Finding finding, Trace trace) {
+    return unabridged(finding, trace, MAX_WIDE_LENGTH);
+  }
+
+  /** The same for a slide, which has two lines. A test's long message ends at its colon. */
+  public static String slideText(Finding finding, Trace trace) {
+    String headline = unabridged(finding, trace, MAX_SLIDE_LENGTH);
+    Matcher firstPart = FIRST_PART.matcher(headline);
+    return finding.kind() == Kind.EXPECTATION
+            && headline.length() > MAX_WIDE_LENGTH
+            && firstPart.lookingAt()
+        ? firstPart.group()
+        : headline;
+  }
+
+  private static String unabridged(Finding finding, Trace trace, int maxLength) {
     String brief = shortText(finding, trace);
     String full = Brief.oneLine(finding.summary().headline());
     boolean abridged =
         brief.equals(finding.summary().brief()) || ruleTitle(finding).equals(Optional.of(brief));
-    return abridged && !full.isEmpty() && full.length() <= MAX_WIDE_LENGTH ? full : brief;
+    return abridged && !full.isEmpty() && full.length() <= maxLength ? full : brief;
   }
 
   /**
-   * Returns the part of the violation's text that {@link #wideText} doesn't cover, without remarks
+   * Returns the part of the violation's text that {@link #slideText} doesn't cover, without remarks
    * such as "(event 12)" and without a full stop; "" if nothing remains.
    */
   public static String detail(Finding finding, Trace trace) {
-    return Sentence.of(finding.summary().textAfter(wideText(finding, trace), finding.text()))
+    return Sentence.of(finding.summary().textAfter(slideText(finding, trace), finding.text()))
         .text();
   }
 

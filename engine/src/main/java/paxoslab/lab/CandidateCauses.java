@@ -151,6 +151,9 @@ final class CandidateCauses {
     return cause
         .withSteps(new Finding.Step(lastId, "Then an index is out of bounds"))
         .followedBy("Then " + exception.sentence().text())
+        .headed(
+            cause.summary().brief() + ", and then threw an exception: an index is out of bounds",
+            cause.summary().brief())
         .at(lastId, cause.peer())
         .shownBy(cause.evidence(), exception.where())
         .causedBy(cause);

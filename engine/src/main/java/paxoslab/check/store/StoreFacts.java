@@ -176,18 +176,18 @@ public record StoreFacts(Header header, StoreOperationIndex index) {
       return finding;
     }
     String operation = describe(write.operation());
+    String asValue = " as " + Brief.withoutFieldNames(write.decision().value());
     String text =
         write.isRepeated()
             ? "%s was chosen in instance %d, and again in instance %d"
                 .formatted(
                     operation, index.decisionsOf(write.operation()).getFirst().seq(), write.seq())
-            : "The key's last write in the log is %s, chosen in instance %d as %s"
-                .formatted(
-                    operation, write.seq(), Brief.withoutFieldNames(write.decision().value()));
+            : "The key's last write in the log is %s, chosen in instance %d%s"
+                .formatted(operation, write.seq(), asValue);
     Finding extended =
         finding.followedBy(text).alsoShownBy(Stream.of(write.operation().call().id()));
     if (!write.isRepeated()) {
-      return extended;
+      return extended.withAside(asValue);
     }
     // The search for the line tries cited decisions first, and only a repeat is a suspect.
     Finding repeated = extended.alsoShownBy(Stream.of(write.decision().id()));

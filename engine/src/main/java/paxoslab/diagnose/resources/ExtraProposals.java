@@ -66,7 +66,7 @@ final class ExtraProposals {
       steps.add(
           new Step(
               example.id(),
-              "The line of this start " + share,
+              "The line that starts instance %d %s".formatted(example.seq(), share),
               share,
               false,
               Finding.Clue.NONE,

@@ -283,7 +283,7 @@ public record MisappliedOperation(
    * began the turn.
    */
   private Finding.Step readStep(int turn, int seq) {
-    String text = "%s's status(%d) returned CHOSEN".formatted(serverName(), seq);
+    String text = "%s reads the decision of instance %d".formatted(serverName(), seq);
     return new Finding.Step(server.inputOf(turn).event(), text);
   }
 

@@ -58,8 +58,14 @@ final class EventMarks extends DiagramPainter {
     this.playhead = plan.playhead();
   }
 
-  /** Among boxes, the arrows show the current step. Only the view of all events needs more. */
+  /**
+   * Among boxes, the arrows show the current step, and a violation has its red number. Only the
+   * view of all events needs more.
+   */
   private boolean hasPlayhead() {
+    if (plan.isProof() && timeline.eventOf(plan.focus().orElseThrow()) == plan.present()) {
+      return false;
+    }
     return protocol.drawsVoteBoxes() ? content instanceof Content.Run : plan.hasPresent();
   }
 

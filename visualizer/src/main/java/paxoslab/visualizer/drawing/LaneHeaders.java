@@ -181,7 +181,7 @@ final class LaneHeaders extends DiagramPainter {
 
     columns.drawHeadings(baseline);
     // A trace doesn't record a server's memory, which may differ if the server is buggy.
-    if (plan.isDiagnosis() && view.headingRoom().fitsSource()) {
+    if (content instanceof Content.Run && view.headingRoom().fitsSource()) {
       boolean readsDisks =
           plan.holdings() instanceof StateTable.Declared
               && ReconstructedDisks.of(timeline).areUsed();
@@ -214,8 +214,9 @@ final class LaneHeaders extends DiagramPainter {
     } else {
       drawForgetting(lane);
     }
-    // A passing run's disks agree with its table, and only their author knows their fields.
-    if (hasRoomForDetails() && !plan.isReplay()) {
+    // Only their author knows the disks' fields, and a proof's captions name the writes that
+    // matter.
+    if (hasRoomForDetails() && !plan.isReplay() && !plan.isProof()) {
       int maxLines = (int) Math.ceil((baselineLimit - nextBaseline) / sketch.px(LINE_HEIGHT));
       for (StorageLine line :
           StorageLine.truncate(StorageLine.forPeer(plan, moment.index(), lane), maxLines)) {
@@ -235,7 +236,10 @@ final class LaneHeaders extends DiagramPainter {
     if (violation != null && violation.violates(Rules.VALUES_RELEASED) && curtain.isOpen()) {
       drawDetail(left, "holds a value", boldFont(14), theme.violation());
     } else if (!plan.isReplay()) {
-      drawDetail(left, tracker.describeStatus(index, lane), plainFont(14), theme.text());
+      // In a proof, only peers that fail to forget need their reasons.
+      if (!plan.isProof() || shownViolation().orElseThrow().violates(Rules.MIN_PROGRESS)) {
+        drawDetail(left, tracker.describeStatus(index, lane), plainFont(14), theme.text());
+      }
     } else if (timeline.faultsAfter(index).isDeaf(lane)) {
       drawDetail(left, "receives no requests", plainFont(14), theme.second());
     } else {

@@ -31,6 +31,8 @@ final class LaneLogs extends DiagramPainter {
   /** A proof may name the two instances of a repeated write, and that of a read. */
   private static final int STORE_COLUMNS = 3;
 
+  private static final int MAX_VERDICT_COLUMNS = 3;
+
   // The fractions of a diagram's width that logs may take.
   private static final double MAX_STORE_FRACTION = 0.39;
   private static final double MAX_WHOLE_LOG_FRACTION = 0.19;
@@ -55,7 +57,10 @@ final class LaneLogs extends DiagramPainter {
     } else {
       Content step = plan.reveal() == null ? content : plan.reveal();
       List<Integer> named = NamedPositions.of(timeline, index, step, shownViolation().orElse(null));
-      int maxColumns = protocol.longestLog();
+      // The fewer its columns, the more of a verdict's entries can be read.
+      int maxColumns =
+          Math.min(
+              protocol.longestLog(), plan.isVerdict() ? MAX_VERDICT_COLUMNS : Integer.MAX_VALUE);
       table = LogTable.of(cells, index, timeline.peerLanes(), named, row, maxColumns);
     }
   }

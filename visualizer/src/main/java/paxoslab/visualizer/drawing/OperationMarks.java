@@ -59,7 +59,7 @@ final class OperationMarks extends DiagramPainter {
             && !plan.isOfResults()
             && Gap.inProof(proof.events(), timeline).stream()
                 .anyMatch(gap -> gap.counts().containsKey(Gap.Unit.OPERATION));
-    if (!plan.isReplay() && !plan.isWhatIf() && !areCounted && omitsAny()) {
+    if (!plan.isReplay() && !plan.isWhatIf() && !plan.isVerdict() && !areCounted && omitsAny()) {
       legend.note("some operations omitted");
     } else if (plan.isReplay() && !drawn.isEmpty()) {
       legend.note("bar: operation, dashed while pending");

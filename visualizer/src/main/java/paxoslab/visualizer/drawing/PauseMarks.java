@@ -70,7 +70,8 @@ final class PauseMarks extends DiagramPainter {
       page.gaps().forEach(gap -> drawLabelledGap(gap, Labels.CURRENT));
     } else if (content instanceof Content.Excerpt excerpt
         && shownViolation().isPresent()
-        && !plan.isOfResults()) {
+        && !plan.isOfResults()
+        && !(plan.isVerdict() && barHasCount())) {
       List<Gap> all = Gap.inProof(excerpt.events(), timeline);
       List<Gap> gaps = plan.reveal() == null ? all : plan.reveal().gaps();
       if (all.size() <= MAX_LABELLED_GAPS) {
@@ -97,8 +98,7 @@ final class PauseMarks extends DiagramPainter {
   /** Says that a verdict omits messages, and counts those that the steps to it omit. */
   void drawOmittedMessages() {
     if (plan.isVerdict()) {
-      noteOmission(
-          plan.isOfResults() ? "messages and faults omitted" : "only the proof's messages");
+      noteOmission("only the proof's events are drawn");
       return;
     }
     int last = plan.reveal() == null ? timeline.size() : plan.reveal().last();

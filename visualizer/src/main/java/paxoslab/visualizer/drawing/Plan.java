@@ -170,7 +170,14 @@ record Plan(
 
   /** True on the slide that states a violation. */
   boolean isVerdict() {
-    return content instanceof Content.Excerpt excerpt && excerpt.verdict() != null;
+    return content.isVerdict() || (content == Content.Run.PROOF && isProof() && reveal == null);
+  }
+
+  /** True on a violation's slide, and on the steps that lead to it. */
+  boolean isProof() {
+    return focus.isPresent()
+        && (content instanceof Content.Excerpt
+            || (content == Content.Run.PROOF && view.hasGroupBoxes()));
   }
 
   /** True on a verdict that the clients' results prove, without any message. */
@@ -488,7 +495,8 @@ record Plan(
 
   /** The colour of a value that is chosen: once that breaks a rule, it is red. */
   int chosenInk(int instance) {
-    Optional<Finding> unsafe = focus.filter(finding -> finding.kind() != Finding.Kind.PROGRESS);
+    Optional<Finding> unsafe =
+        focus.filter(finding -> finding.kind() != Finding.Kind.PROGRESS && !finding.isStall());
     TraceEvent broken = unsafe.map(f -> timeline.event(timeline.nearestEvent(f.at()))).orElse(null);
     boolean wrong = broken instanceof TraceEvent.StatusIs r && r.isChosen() && r.seq() == instance;
     return wrong && !isOutcome() && curtain().isOpen()

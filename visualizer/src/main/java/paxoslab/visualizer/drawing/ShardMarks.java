@@ -60,14 +60,14 @@ final class ShardMarks extends DiagramPainter {
    * Draws the groups' boxes, the strands and their labels. The clients' bars are drawn over these.
    */
   void drawGroups() {
-    legend.note("value with ?: a guess");
+
     for (int group = 0; group < shards.groups().size(); group++) {
       if (rows.isShown(group)) {
         sketch.frame(rows.box(group), /* width= */ 1, SOLID, theme.border());
       }
     }
     for (int shard = 0; shard < shards.declaration().count(); shard++) {
-      if (!shards.holdsFollowedObject(shard)) {
+      if (rows.hasStrand(shard)) {
         drawThinStrand(shard);
       }
     }
@@ -226,7 +226,18 @@ final class ShardMarks extends DiagramPainter {
   }
 
   private void labelMove(Move move) {
-    if (strands.isHidden(move)) {
+    // The bend suffices for a move that only sets the stage for the proof.
+    boolean precedesProof =
+        plan.isVerdict()
+            && plan.numbers().keySet().stream().allMatch(numbered -> move.arrives() < numbered);
+    boolean isOffTopic =
+        plan.isVerdict()
+            && !movesObject(move)
+            && strands.everArrives(move)
+            && !shards.objects().isEmpty();
+    boolean hasRedCaption =
+        plan.isVerdict() && wrongValue.filter(wrong -> wrong.index() == move.leaves()).isPresent();
+    if (strands.isHidden(move) || precedesProof || isOffTopic || hasRedCaption) {
       return;
     }
     Font font = sketch.font(15, movesObject(move));

@@ -32,12 +32,6 @@ import paxoslab.visualizer.playback.state.WrongValue;
  * the violation, is reached. An event is <i>cited</i> if a lecturer's note points to it.
  */
 final class ShardProofMarks extends DiagramPainter {
-  /** The end of a caption that lies at a given x coordinate. */
-  private enum Alignment {
-    LEFT,
-    RIGHT
-  }
-
   private final ShardHistory shards;
   private final ShardCaptions captions;
   private final GroupRows rows;
@@ -90,8 +84,8 @@ final class ShardProofMarks extends DiagramPainter {
       Point from = new Point(view.x(wrong.index()), view.y(wrong.client()));
       drawRedArrow(from, new Point(from.x(), y), SOLID);
     } else {
-      drawRedCaption(
-          wrong.caption(), view.x(wrong.index()), Alignment.LEFT, wrong.object(), wrong.group());
+      // After the hand-over, the band bends away, and would cross the caption.
+      drawRedCaption(wrong.caption(), view.x(wrong.index()), wrong.object(), wrong.group());
     }
     Move lateMove = wrong.lateDuplicate().orElse(null);
     if (lateMove != null) {
@@ -195,7 +189,7 @@ final class ShardProofMarks extends DiagramPainter {
         double half = Math.signum(to - from) * rows.bandHeight() / 2;
         drawRedArrow(new Point(x, from + half), new Point(x, to - half), SOLID);
         String text = captions.describeWait(wait);
-        drawRedCaption(text, x - sketch.px(10), Alignment.RIGHT, heldObject, wait.from());
+        drawRedCaption(text, x - sketch.px(10), heldObject, wait.from());
       }
     }
   }
@@ -205,22 +199,25 @@ final class ShardProofMarks extends DiagramPainter {
     labels.line(List.of(from, tip));
   }
 
-  /** Writes a red caption below an object's band. */
-  private void drawRedCaption(
-      String text, double at, Alignment alignment, String object, int group) {
+  /**
+   * Writes a red caption below an object's band, so that it ends at {@code at} if there is room.
+   */
+  private void drawRedCaption(String text, double at, String object, int group) {
     Font font = boldFont(15);
     if (sketch.isDown()) {
       labelBelow(plan, new Point(at, rows.y(object, group)), text, font, theme.violation());
       return;
     }
     double textWidth = sketch.width(text, font);
-    double left = alignment == Alignment.LEFT ? at : at - textWidth;
+    double left = Math.max(view.area().x(), at - textWidth);
     double x = Math.min(left, view.area().right() - textWidth - sketch.px(8));
     double y =
         rows.y(object, group)
             + rows.bandHeight() / 2
             + Math.max(0.9 * font.size(), Math.min(1.15 * font.size(), rows.captionHeight() * 0.8));
-    sketch.words(x, y, text, font, theme.violation());
-    labels.reserve(new Box(x, y - font.size(), textWidth, font.size() * 1.2));
+    Box place = new Box(x, y - 0.9 * font.size(), textWidth, font.size() * 1.15);
+    sketch.box(place, /* arc= */ 0, theme.ground());
+    sketch.words(x, y, text, font, theme.words(theme.violation()));
+    labels.reserve(place);
   }
 }

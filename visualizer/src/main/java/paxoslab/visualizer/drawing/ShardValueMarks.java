@@ -17,7 +17,8 @@ import paxoslab.visualizer.playback.state.WrongValue;
 
 /**
  * Writes an object's values along its band in the diagram of a sharded service ({@link
- * ShardMarks}). A wrong value is red, and one that no server has confirmed has a question mark.
+ * ShardMarks}). A wrong value is red, and one that no server has confirmed is in parentheses, or in
+ * a lecture has a question mark.
  */
 final class ShardValueMarks extends DiagramPainter {
   private static final double MIN_VALUE_FONT_SIZE = 12;
@@ -59,11 +60,14 @@ final class ShardValueMarks extends DiagramPainter {
     }
   }
 
-  /** The text on a band. It is followed by a question mark if no server has confirmed the value. */
-  private record BandLabel(String text, boolean unconfirmed) {
-    String suffix() {
-      return unconfirmed ? "?" : "";
+  /** The text on a band, and whether no server has confirmed its value. */
+  private record BandLabel(String text, boolean unconfirmed) {}
+
+  private String marked(String text, BandLabel label) {
+    if (!label.unconfirmed()) {
+      return text;
     }
+    return plan.isSlide() ? text + "?" : "(" + text + ")";
   }
 
   private boolean isLeftmost(ValuePeriod period) {
@@ -110,6 +114,9 @@ final class ShardValueMarks extends DiagramPainter {
     BandLabel label = chooseLabel(object, period, periods, font);
     double y = rows.y(object, period.group());
     int normalInk = period.value().isEmpty() ? theme.second() : theme.text();
+    if (label.unconfirmed() && curtain.reveals(period.from())) {
+      legend.note(plan.isSlide() ? "value with ?: a guess" : "(value): computed from the writes");
+    }
     boolean isRed = period.wrong() && curtain.isOpen();
     int ink =
         ShardMarks.fadeIfFuture(
@@ -129,24 +136,24 @@ final class ShardValueMarks extends DiagramPainter {
               period.left() + Math.min(period.width() / 2, sketch.px(2 * DiagramSizes.DISC_RADIUS)),
               y);
       String fitted = sketch.fitEnd(label.text(), font, rows.bandHeight() + rows.captionHeight());
-      sketch.centred(centre, fitted + label.suffix(), font, ink);
+      sketch.centred(centre, marked(fitted, label), font, ink);
       labels.reserve(Box.around(centre, font.size(), rows.bandHeight()));
     }
   }
 
   private void writeAlongBand(BandLabel label, ValuePeriod period, double y, Font font, int ink) {
     String text = label.text();
-    double textWidth = sketch.width(text + label.suffix(), font);
+    double textWidth = sketch.width(marked(text, label), font);
     Box free = stretchBetweenDiscs(period, y, font, textWidth + sketch.px(8));
     boolean tight = textWidth > free.width() - sketch.px(28);
-    double room = free.width() - sketch.px(tight ? 8 : 28) - sketch.width(label.suffix(), font);
+    double room = free.width() - sketch.px(tight ? 8 : 28) - sketch.width(marked("", label), font);
     double indent = isLeftmost(period) || free.x() > period.left() ? 10 : 20;
     double x = free.x() + sketch.px(tight ? 5 : indent);
     // Prefer the end of a long value, because that is where appends change it.
     String fitted = isLeftmost(period) ? text : sketch.fitEnd(text, font, room);
     fitted = sketch.fit(fitted.isEmpty() && !label.unconfirmed() ? text : fitted, font, room);
     if (room >= 0) {
-      sketch.words(x, y + font.size() * 0.36, fitted + label.suffix(), font, ink);
+      sketch.words(x, y + font.size() * 0.36, marked(fitted, label), font, ink);
     }
   }
 

@@ -1,8 +1,11 @@
 package paxoslab.visualizer.drawing;
 
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import paxoslab.rules.HostRules;
+import paxoslab.rules.Rules;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.canvas.Point;
@@ -10,7 +13,9 @@ import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.logs.LogCells;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.Protocol;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.StateTable;
@@ -23,7 +28,7 @@ final class StateColumns extends DiagramPainter {
   static final String UNKNOWN_NOTE = StateTable.UNKNOWN + ": unknown";
 
   private static final double COLUMN_WIDTH = 72;
-  private static final double DONE_COLUMN_WIDTH = 44;
+  private static final double DONE_COLUMN_WIDTH = 50;
 
   private final StateTable table = plan.holdings();
 
@@ -40,12 +45,14 @@ final class StateColumns extends DiagramPainter {
     super(plan);
     this.index = index;
     this.row = row;
-    boolean hasLogs = protocol.hasLogBesideLanes();
+    boolean hasLogs =
+        protocol.hasLogBesideLanes()
+            && !(plan.isVerdict() && isOfMinAlone(timeline, plan.present()));
     int count = isInstanceReplay(timeline, content) ? 0 : table.headings().size();
     // A lab's logs replace all columns but the first on a phone, and in a captioned proof that
     // doesn't depend on votes.
     boolean needsVotes =
-        !plan.isWordedProof()
+        !(plan.isWordedProof() || plan.isVerdict())
             || shownViolation()
                 .filter(found -> found.facts().fields().contains("vote"))
                 .isPresent();
@@ -62,6 +69,22 @@ final class StateColumns extends DiagramPainter {
   /** The boxes of such a replay show every promise and sync, so its table has only the log. */
   static boolean isInstanceReplay(Timeline run, Content content) {
     return content instanceof Content.Replay && Protocol.of(run).drawsVoteBoxes();
+  }
+
+  /** True if the violation at an event is about done() and min(), and names no instance. */
+  static boolean isOfMinAlone(Timeline run, int index) {
+    return Protocol.of(run).drawsVoteBoxes()
+        && ForgettingTracker.of(run).isAboutForgetting(index)
+        && Evidence.violationToShow(run, index)
+            .filter(violation ->
+                violation.violatesAny(
+                    Set.of(
+                        Rules.MIN_BOUND,
+                        Rules.MIN_MONOTONE,
+                        Rules.MIN_PROGRESS,
+                        Rules.DONE_HONEST,
+                        HostRules.TASK_LEAK)))
+            .isPresent();
   }
 
   /** The width of all columns, which is the same at every event of a run; 0 if it has none. */

@@ -112,8 +112,12 @@ final class ViewportChooser {
       return view;
     }
     double scale = options.scale();
+    // A proof follows only its keys.
+    boolean hasStrands = content != Content.Run.PROOF || shards.objects().isEmpty();
     return view.grouped(
-        groupRows.get(List.of(area, scale), () -> new GroupRows(shards, area, scale)));
+        groupRows.get(
+            List.of(area, scale, hasStrands),
+            () -> new GroupRows(shards, area, scale, hasStrands)));
   }
 
   /** Returns a viewport with a lane for each node, before a sharded run merges them into groups. */
@@ -297,7 +301,7 @@ final class ViewportChooser {
       return Axis.of(timeline, kept, marked);
     }
     boolean isProof =
-        (content instanceof Content.Excerpt excerpt && excerpt.verdict() != null)
+        content.isVerdict()
             || timeline.trace().findings().stream()
                 .map(EventSelection.of(timeline)::forViolation)
                 .anyMatch(kept::equals);

@@ -169,6 +169,7 @@ final class PageText {
       String style =
           switch (row.kind()) {
             case PLAIN -> "";
+            case PROSE -> "file";
             case MARKED -> markedClass;
             case BUG -> "bug";
             case FIX -> "fix";

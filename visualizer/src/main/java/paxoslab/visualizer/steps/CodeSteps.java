@@ -44,8 +44,8 @@ final class CodeSteps {
   private static List<Step> explain(BugDiff bug, Step verdict) {
     int pages = bug.pages().size();
     if (pages == 0) {
-      String caption = "The bug: " + bug.description() + " (record the run again to see its code)";
-      return List.of(step(verdict, caption, /* lines= */ null));
+      return List.of(
+          verdict.saying(Slide.of("The bug behind it"), Snippet.ofProse(bug.description())));
     }
     List<Step> steps = new ArrayList<>();
     for (Snippet page : bug.pages()) {

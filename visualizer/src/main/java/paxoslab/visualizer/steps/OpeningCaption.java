@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
-import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.Roles;
 
 /** Describes the state from which a violation's diagram begins. */
@@ -38,11 +38,10 @@ record OpeningCaption(Timeline run) {
             .collect(Collectors.joining(", "));
     List<String> sentences = new ArrayList<>();
     if (!scripted.isEmpty()) {
-      sentences.add("The test acts as " + scripted);
+      sentences.add("The test itself sends the messages of " + scripted);
     }
     if (!facts.isEmpty()) {
-      String moment = run.time(index) == 0 ? "the start" : VirtualTime.format(run.time(index));
-      sentences.add("At " + moment + ", " + String.join("; ", facts));
+      sentences.add(Wording.asHeadline(String.join("; ", facts)));
     }
     return sentences.stream().reduce((first, second) -> first + ". " + second);
   }

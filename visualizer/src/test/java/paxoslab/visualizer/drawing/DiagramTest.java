@@ -89,15 +89,18 @@ class DiagramTest {
     Timeline timeline = new Timeline(gallery("18-early-reply"));
     Diagram narrow = new Diagram(timeline, (text, font) -> text.length() * font.size() * 0.45);
     DrawingOptions frame = new DrawingOptions(1920, 1080, Theme.DARK, 1);
-    List<String> answered = texts(narrow.draw(frame, 42));
+    List<String> answered = texts(narrow.drawLanes(frame, 42, Content.Run.WHOLE));
     assertThat(answered).filteredOn("first"::equals).as("p0 and p1").hasSize(2);
     assertThat(answered).contains("writing", "promised 3, accepted 3 \"first\"");
-    List<String> back = texts(narrow.draw(frame, 57));
+    List<String> back = texts(narrow.drawLanes(frame, 57, Content.Run.WHOLE));
     assertThat(back).filteredOn("first"::equals).as("p0 alone").hasSize(1);
     assertThat(back).contains("disk", "promised 3, nothing accepted").doesNotContain("writing");
     assertThat(texts(draw(Samples.healthy(), 5))).doesNotContain("disk");
-    DrawingOptions low = new DrawingOptions(1920, 360, Theme.DARK, 1);
-    assertThat(texts(narrow.draw(low, 57))).as("no room").contains("p1").doesNotContain("disk");
+    DrawingOptions low = new DrawingOptions(1920, 200, Theme.DARK, 1);
+    assertThat(texts(narrow.drawLanes(low, 57, Content.Run.WHOLE)))
+        .as("no room")
+        .contains("p1")
+        .doesNotContain("disk");
   }
 
   @Test

@@ -82,8 +82,8 @@ class LabPictureTest {
   @Test
   void theColumnOfLogsHasRoomForASnapshot() throws IOException {
     assertThat(texts(draw(run("snapshots", "late-snapshot"))))
-        .contains("#10", "#20")
-        .containsSubsequence("s1", "snapshot 20", "s2", "snap");
+        .contains("index 10", "index 20")
+        .containsSubsequence("s1", "snapshot 20", "s2", "snapshot 10");
   }
 
   @Test
@@ -91,7 +91,6 @@ class LabPictureTest {
     assertThat(texts(draw(run("raft", "forgotten-vote"))))
         .contains("s1 voted twice in term 1")
         .contains(
-            "voted for",
             "votes for s2",
             "also votes for s0",
             "vote in term 1?",
@@ -361,7 +360,7 @@ class LabPictureTest {
   @Test
   void aViolationsEventCaptionsAppearAtTheirSymbols(@TempDir Path folder) throws IOException {
     assertThat(texts(draw(new Timeline(ShardRuns.halfASwap(folder)))))
-        .contains("\"1\"?", "g1 changed b", "g1 gave a away")
+        .contains("(\"1\")", "g1 changed b", "g1 gave a away")
         .doesNotContain("g2 isn't told that c0's swap(a, b) is done");
   }
 
@@ -478,7 +477,7 @@ class LabPictureTest {
   void aValueThatAGroupMayNeverHaveStoredIsLabelledAsExpected(@TempDir Path folder)
       throws IOException {
     assertThat(texts(draw(new Timeline(ShardRuns.withoutKeys(folder)))))
-        .containsAnyOf("should be \"1\"", "\"1\"?");
+        .containsAnyOf("should be \"1\"", "(\"1\")");
   }
 
   @Test
@@ -490,7 +489,7 @@ class LabPictureTest {
   @Test
   void theLegendExplainsAGuessedValueOfAShard() throws IOException {
     assertThat(texts(draw(run("shards", "half-a-swap"))))
-        .anyMatch(text -> text.contains("a guess"));
+        .anyMatch(text -> text.contains("computed"));
   }
 
   @Test

@@ -16,6 +16,7 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.TableMoment;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.state.StateTable;
@@ -106,18 +107,9 @@ class LaneHeadersTest {
             Samples.adapted(new Trace(run.header(), run.choices(), run.events(), List.of(late))));
     Content proof = new Content.Excerpt(timeline.where(event -> event.id() <= 57));
 
-    List<Mark.Words> words =
-        new Diagram(timeline, (line, font) -> line.length() * font.size() * 0.5)
-            .drawLanes(new DrawingOptions(1280, 720, Theme.LIGHT, 1), timeline.size() - 1, proof)
-            .marks(Mark.Words.class);
+    StateTable table = new StateTable.Promises(timeline, /* instance= */ 0);
 
-    List<String> ofDisks =
-        texts(run, 57).stream().filter(line -> line.startsWith("promised ")).toList();
-    assertThat(words).extracting(Mark.Words::text).containsSequence("?", "?", "disk");
-    assertThat(words)
-        .extracting(Mark.Words::text)
-        .filteredOn(line -> line.startsWith("promised "))
-        .isNotEmpty()
-        .isSubsetOf(ofDisks);
+    assertThat(TableMoment.choose(timeline, timeline.size() - 1, proof, table, late).index())
+        .isEqualTo(57);
   }
 }

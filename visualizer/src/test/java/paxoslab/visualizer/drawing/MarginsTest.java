@@ -141,7 +141,7 @@ class MarginsTest {
 
     assertThat(LabPictureTest.texts(diagram(whole).draw(FRAME, write - 1)))
         .doesNotContain("writing");
-    assertThat(LabPictureTest.texts(diagram.draw(FRAME, write - 1)))
+    assertThat(LabPictureTest.texts(diagram.drawLanes(FRAME, write - 1, Content.Run.WHOLE)))
         .contains("writing", "table after event " + whole.event(write + 1).id());
   }
 

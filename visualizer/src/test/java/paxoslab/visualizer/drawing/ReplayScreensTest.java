@@ -69,6 +69,12 @@ class ReplayScreensTest {
     pictures = new StepPictureAudit(run);
   }
 
+  private List<String> textsOfWholeRun(int index) {
+    return LabPictureTest.texts(
+        new Diagram(run, ImagePainter.measure())
+            .drawLanes(new DrawingOptions(1280, 720, Theme.DARK, 1), index, Content.Run.WHOLE));
+  }
+
   private List<String> texts(Step step) {
     return pictures.check(step).drawing().marks(Mark.Words.class).stream()
         .map(Mark.Words::text)
@@ -221,7 +227,10 @@ class ReplayScreensTest {
             .findFirst()
             .orElseThrow();
     // Of three peers, only p0 hasn't crashed.
-    assertThat(texts(restart)).containsOnlyOnce("forgotten", "min 1");
+    assertThat(textsOfWholeRun(restart.shown()))
+        .containsOnlyOnce("forgotten")
+        .filteredOn(text -> text.startsWith("min 1"))
+        .hasSize(1);
   }
 
   @Test
@@ -420,10 +429,8 @@ class ReplayScreensTest {
     open("P01");
 
     // Only p0 is.
-    Step crash =
-        Steps.of(run, LectureStops.NONE, RunSources.NONE)
-            .atEvent(run.where(TraceEvent.Kill.class::isInstance).nextSetBit(0));
-    assertThat(texts(crash)).containsOnlyOnce("writing");
+    int crash = run.where(TraceEvent.Kill.class::isInstance).nextSetBit(0);
+    assertThat(textsOfWholeRun(crash)).containsOnlyOnce("writing");
   }
 
   @Test

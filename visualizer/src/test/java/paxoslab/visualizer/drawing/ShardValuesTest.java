@@ -50,7 +50,7 @@ class ShardValuesTest {
 
     assertThat(history.effects()).allMatch(effect -> layout.x(effect.index()) < 0);
     assertThat(LabPictureTest.texts(layout.drawing()))
-        .contains("a = \"" + history.correctValue("a", run.size()) + "\"?");
+        .contains("(a = \"" + history.correctValue("a", run.size()) + "\")");
   }
 
   @Test
@@ -63,12 +63,12 @@ class ShardValuesTest {
 
   /** The next owner is sent the value, but never shows that it has kept it. */
   @ParameterizedTest
-  @CsvSource({"1, 1, '\"1\"'", "2, 1, '\"1\"?'", "1, 2, '\"1\"?'"})
+  @CsvSource({"1, 1, '\"1\"'", "2, 1, '(\"1\")'", "1, 2, '(\"1\")'"})
   void aValueIsInDoubtUnlessItsGroupReportsItAndNoOther(
       String read, String handed, String drawn, @TempDir Path folder) throws IOException {
     Timeline run = new Timeline(ShardRuns.readAndHandedOver(read, handed, folder));
 
-    assertThat(values(run)).containsExactly(drawn, '"' + handed + "\"?");
+    assertThat(values(run)).containsExactly(drawn, "(\"" + handed + "\")");
   }
 
   @Test
@@ -119,7 +119,7 @@ class ShardValuesTest {
   void acknowledgedWritesShowNoValue(@TempDir Path folder) throws IOException {
     Timeline run = new Timeline(ShardRuns.twoAppends(folder));
 
-    assertThat(values(run)).containsExactly("\"1\"?", "\"12\"?");
+    assertThat(values(run)).containsExactly("(\"1\")", "(\"12\")");
     assertThat(LabPictureTest.texts(draw(run))).doesNotContain("a = \"\"");
   }
 
@@ -150,7 +150,7 @@ class ShardValuesTest {
     Timeline run = edited(folder, "(\"to\":\\{[^}]*)2", "$11");
 
     assertThat(LabPictureTest.texts(draw(run))).contains("g1 hands shard 0 to g1");
-    assertThat(values(run)).containsExactly("\"1\"", "\"1\"?");
+    assertThat(values(run)).containsExactly("\"1\"", "(\"1\")");
   }
 
   @Test
@@ -160,7 +160,7 @@ class ShardValuesTest {
     edited(folder, "\\[3,14]", "[3,9,14]");
     Timeline run = edited(folder, "\"hard\"", "\"bound\"");
 
-    assertThat(values(run)).containsExactly("\"1\"?", "\"1\"?");
+    assertThat(values(run)).containsExactly("(\"1\")", "(\"1\")");
   }
 
   /** A run that ends at a wrong result leaves other operations open, too. */
@@ -184,7 +184,9 @@ class ShardValuesTest {
   /** The values in the strands; those in the clients' bars have smaller type. */
   private static List<String> values(Timeline run) {
     List<Mark.Words> quoted =
-        draw(run).marks(Mark.Words.class).stream().filter(w -> w.text().startsWith("\"")).toList();
+        draw(run).marks(Mark.Words.class).stream()
+            .filter(w -> w.text().matches("\\(?\".*"))
+            .toList();
     return quoted.stream()
         .filter(words -> words.font().equals(quoted.getLast().font()))
         .map(Mark.Words::text)

@@ -29,6 +29,7 @@ import paxoslab.visualizer.playback.source.Blame;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.source.Snippet;
 import paxoslab.visualizer.sample.Samples;
+import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.Steps;
 import paxoslab.wire.Location;
 
@@ -119,7 +120,7 @@ class SeededBugExportTest {
     earlier.put(FILE, earlier.get(FILE).replace("promised", "highest"));
 
     assertThat(quotedInSteps(runOf(earlier)))
-        .isSubsetOf(bug.edits().getFirst().find().strip(), bugLine);
+        .isSubsetOf(bug.edits().getFirst().find().strip(), bugLine, bug.title());
   }
 
   @ParameterizedTest
@@ -160,7 +161,9 @@ class SeededBugExportTest {
     for (Timeline run : List.of(runOf(bug.apply(reference)), runOf("deleted/faults/" + NAME))) {
       Steps steps = Steps.of(run, LectureStops.NONE, RunSources.find(run.trace().header()));
 
-      assertThat(steps.get(steps.size() - 1).text().sentence()).contains(bug.title());
+      Step last = steps.get(steps.size() - 1);
+
+      assertThat(last.code().prose().orElse(last.text().sentence())).contains(bug.title());
     }
   }
 }

@@ -49,7 +49,7 @@ class ReplayStepsTest {
           docs:18-early-reply | 61 | partition changes,p0,p2 | heal
           labs/raft:03-next-leader | 69 | s1,times out,term 2 | lost
           labs/raft:03-next-leader | 84 | s1 leads term 2 | times out
-          labs/raft:figure-8b-early-commit | 197 | 891 ms,s0 leads,s1 leads | down
+          labs/raft:figure-8b-early-commit | 197 | s0 leads,s1 leads | down
           labs/raft:figure-8b-early-commit | 359 | s1,"old",s3 | all
           """)
   void aCaptionStatesItsStepsFacts(String run, int event, String facts, String untrue)

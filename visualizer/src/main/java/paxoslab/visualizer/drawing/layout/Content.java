@@ -53,6 +53,11 @@ public sealed interface Content {
     return false;
   }
 
+  /** True for the slide that states a violation, unlike the steps that lead to it. */
+  default boolean isVerdict() {
+    return this instanceof Excerpt excerpt && excerpt.verdict() != null;
+  }
+
   /** True for the proof of a wrong result, which has the operations and no messages. */
   default boolean isOfResults() {
     return false;

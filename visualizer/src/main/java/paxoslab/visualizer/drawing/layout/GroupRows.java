@@ -43,6 +43,7 @@ public final class GroupRows implements LaneLayout {
 
   private final ShardHistory history;
   private final Box area;
+  private final boolean hasStrands;
 
   /** The height of one unit, in pixels. */
   private final double unit;
@@ -61,7 +62,11 @@ public final class GroupRows implements LaneLayout {
   /** For each group, those of its shards that contain none of the objects. */
   private final List<List<Integer>> thinShards = new ArrayList<>();
 
-  public GroupRows(ShardHistory history, Box area, double scale) {
+  /**
+   * Lays out the rows, with thin strands for the shards without an object if {@code hasStrands}.
+   */
+  public GroupRows(ShardHistory history, Box area, double scale, boolean hasStrands) {
+    this.hasStrands = hasStrands;
     this.history = history;
     this.area = area;
     this.clients =
@@ -80,7 +85,7 @@ public final class GroupRows implements LaneLayout {
           history.objects().stream()
               .filter(object -> shards.contains(history.shardOf(object)))
               .toList());
-      thinShards.add(shards.stream().filter(shard -> !history.holdsFollowedObject(shard)).toList());
+      thinShards.add(shards.stream().filter(this::hasStrand).toList());
     }
     double totalUnits = clients.size() * CLIENT_HEIGHT + BOX_GAP;
     int innerCaptions = 0;
@@ -94,6 +99,10 @@ public final class GroupRows implements LaneLayout {
         Math.min(MIN_INNER_CAPTION_HEIGHT * scale, 2 * CAPTION_HEIGHT * uniformUnit);
     this.extraCaptionPixels = Math.max(0, captionPixels - CAPTION_HEIGHT * uniformUnit);
     this.unit = uniformUnit - innerCaptions * extraCaptionPixels / totalUnits;
+  }
+
+  public boolean hasStrand(int shard) {
+    return hasStrands && !history.holdsFollowedObject(shard);
   }
 
   public boolean isShown(int group) {
@@ -111,7 +120,7 @@ public final class GroupRows implements LaneLayout {
 
   private double heightInUnits(int group) {
     // A group whose rejection is drawn gets the height of one band, even if it has no object.
-    int bands = Math.max(objects.get(group).size(), history.rejects(group) ? 1 : 0);
+    int bands = Math.max(objects.get(group).size(), history.rejects(group) || !hasStrands ? 1 : 0);
     return 2 * BOX_PADDING
         + thinShards.get(group).size() * THIN_STRAND_SPACING
         + bands * (BAND_HEIGHT + CAPTION_HEIGHT);

@@ -22,8 +22,7 @@ public record HeadingRoom(double margin, double laneHeight, int lanes) {
   /** How far the top of the lanes must move down. */
   public double shortfall(Content content) {
     boolean wantsSource =
-        (content instanceof Content.Run || content instanceof Content.Excerpt)
-            && laneHeight >= MIN_LANE_HEIGHT_FOR_SOURCE;
+        content instanceof Content.Run && laneHeight >= MIN_LANE_HEIGHT_FOR_SOURCE;
     double missing = HEADINGS_HEIGHT + (wantsSource ? LINE_HEIGHT : 0) - margin - laneHeight / 2;
     // Lowering the top also makes the first lane thinner.
     double shift = Math.ceil(missing / (1 - 0.5 / Math.max(1, lanes)));

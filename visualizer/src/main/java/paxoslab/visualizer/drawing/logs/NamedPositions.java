@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing.logs;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
@@ -41,6 +42,10 @@ public final class NamedPositions {
       violation.evidence().stream()
           .filter(event -> run.has(event) && run.event(event) instanceof TraceEvent.Result)
           .forEach(proof::add);
+      // A verdict has few columns, and its last events matter most.
+      if (content.isVerdict()) {
+        proof.sort(Comparator.reverseOrder());
+      }
       List<Integer> ofProof =
           new ArrayList<>(
               ofEvents(

@@ -5,6 +5,7 @@ import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Drawing;
 import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
+import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.drawing.canvas.Sketch;
 import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
@@ -14,6 +15,8 @@ import paxoslab.visualizer.playback.source.Snippet;
 public record CodeDrawing(Snippet code, Sketch sketch, Mark.Font font) {
   private static final double MARGIN = 24;
   private static final double MAX_FONT_SIZE = 17;
+  private static final double PROSE_FONT_SIZE = 32;
+  private static final double MIN_PROSE_WIDTH_EM = 20;
   private static final double LINE_SPACING = 1.45;
   private static final double MIN_FONT_SIZE = 4;
   private static final double SHRINK_FACTOR = 0.95;
@@ -35,11 +38,29 @@ public record CodeDrawing(Snippet code, Sketch sketch, Mark.Font font) {
    * wraps.
    */
   public static void draw(Snippet code, Sketch sketch, double top) {
+    if (code.prose().isPresent()) {
+      drawProse(code.prose().orElseThrow(), sketch, top);
+      return;
+    }
     CodeDrawing drawing = new CodeDrawing(code, sketch, Mark.Font.code(sketch.px(MAX_FONT_SIZE)));
     while (!drawing.fitsBelow(top) && drawing.font.size() > MIN_FONT_SIZE) {
       drawing = new CodeDrawing(code, sketch, Mark.Font.code(drawing.font.size() * SHRINK_FACTOR));
     }
     drawing.drawRows(top);
+  }
+
+  private static void drawProse(String sentence, Sketch sketch, double top) {
+    double width = sketch.frame().width();
+    Mark.Font font =
+        new Mark.Font(
+            Math.min(sketch.px(PROSE_FONT_SIZE), width / MIN_PROSE_WIDTH_EM), /* bold= */ true);
+    List<String> lines = sketch.lines(sentence, font, width - sketch.px(4 * MARGIN));
+    double lineHeight = font.size() * LINE_SPACING;
+    double y = (top + sketch.frame().height() - lines.size() * lineHeight) / 2;
+    for (String line : lines) {
+      sketch.centred(new Point(width / 2, y), line, font, sketch.theme().text());
+      y += lineHeight;
+    }
   }
 
   private boolean fitsBelow(double top) {

@@ -20,6 +20,9 @@ public final class TitleLines {
   private static final double MAX_FONT_SIZE = 28;
   private static final double MAX_WRAPPED_FONT_SIZE = 18;
   private static final double MIN_FONT_SIZE = 8;
+  private static final double WRAPPED_VERDICT_FONT_SIZE = 24;
+  private static final double VERDICT_LEFT = MARGIN + 38;
+  private static final double LINE_SPACING = 1.25;
 
   /** As on a slide, a header grows only this much with the diagram's labels. */
   private static final double HEADER_GROWTH = 0.5;
@@ -59,15 +62,47 @@ public final class TitleLines {
     sketch.fitted(margin, baseline, statusLeft - margin - font.size(), title, font, theme.second());
 
     if (slide.violation() == null) {
-      drawSentence(slide.sentence(), margin, theme.text());
+      drawSentence(slide.sentence());
     } else {
       sketch.triangle(new Point(margin + sketch.px(13), sketch.px(SENTENCE_BASELINE - 9)), 14);
-      drawSentence(slide.sentence(), margin + sketch.px(38), theme.violation());
+      Mark.Font verdictFont = verdictFont(slide);
+      double y = sketch.px(SENTENCE_BASELINE);
+      for (String line : verdictLines(slide, verdictFont)) {
+        sketch.words(sketch.px(VERDICT_LEFT), y, line, verdictFont, theme.violation());
+        y += LINE_SPACING * verdictFont.size();
+      }
     }
   }
 
+  /** The y coordinate of a sentence's last baseline. A long verdict continues downwards. */
+  public double lastBaseline(Slide slide) {
+    double first = sketch.px(SENTENCE_BASELINE);
+    if (slide.violation() == null) {
+      return first;
+    }
+    Mark.Font font = verdictFont(slide);
+    return first + Math.max(0, verdictLines(slide, font).size() - 1) * LINE_SPACING * font.size();
+  }
+
+  /** A verdict prefers one line, but takes a second one rather than become small. */
+  private Mark.Font verdictFont(Slide slide) {
+    double size = MAX_FONT_SIZE;
+    while (size > MIN_FONT_SIZE
+        && verdictLines(slide, sketch.font(size, /* bold= */ true)).size()
+            > (size > WRAPPED_VERDICT_FONT_SIZE ? 1 : 2)) {
+      size -= 2;
+    }
+    return sketch.font(size, /* bold= */ true);
+  }
+
+  private List<String> verdictLines(Slide slide, Mark.Font font) {
+    return sketch.lines(
+        slide.sentence(), font, sketch.frame().width() - sketch.px(VERDICT_LEFT + MARGIN));
+  }
+
   /** Shrinks the font until the sentence fits between the title and the boxes. */
-  private void drawSentence(String text, double left, int ink) {
+  private void drawSentence(String text) {
+    double left = sketch.px(MARGIN);
     double room = sketch.frame().width() - left - sketch.px(MARGIN);
     double size = MAX_FONT_SIZE;
     while (size > MIN_FONT_SIZE
@@ -79,8 +114,8 @@ public final class TitleLines {
     List<String> lines = sketch.lines(text, font, room);
     double baseline = sketch.px(SENTENCE_BASELINE) - (lines.size() - 1) * font.size();
     for (String line : lines) {
-      sketch.words(left, baseline, line, font, ink);
-      baseline += font.size() * 1.25;
+      sketch.words(left, baseline, line, font, sketch.theme().text());
+      baseline += font.size() * LINE_SPACING;
     }
   }
 }

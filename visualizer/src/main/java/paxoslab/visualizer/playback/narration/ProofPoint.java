@@ -38,7 +38,18 @@ public sealed interface ProofPoint {
    *
    * @param index the event at which the violation shows
    */
-  record Reason(int index, String caption) implements ProofPoint {}
+  record Reason(int index, String caption) implements ProofPoint {
+    private static final int MAX_ABRIDGED_LENGTH = 150;
+
+    /** The first sentence, and as many more as an audience can read at a glance. */
+    Reason abridged() {
+      int end =
+          caption.length() <= MAX_ABRIDGED_LENGTH
+              ? -1
+              : Math.max(caption.indexOf(". "), caption.lastIndexOf(". ", MAX_ABRIDGED_LENGTH));
+      return end < 0 ? this : new Reason(index, caption.substring(0, end));
+    }
+  }
 
   /** The steps of a violation, in time order and therefore in number order. */
   static List<Numbered> stepsOf(Finding finding, Timeline timeline) {

@@ -3,6 +3,7 @@ package paxoslab.visualizer.playback.narration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,7 +18,9 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.FindingText;
+import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /**
@@ -79,10 +82,10 @@ record ProofSteps(Finding finding, Timeline timeline) {
    */
   private TreeMap<Integer, String> defaultCaptions(String reason) {
     // Don't blame a missing event on the node that happened to act last.
-    boolean isTestAssertion = finding.violates(Rules.LESSON);
-    boolean testExpectedEvent = isTestAssertion || finding.isStall();
     boolean eventIsMissing =
-        isLivenessViolation(finding) || (testExpectedEvent && finding.evidence().isEmpty());
+        isLivenessViolation(finding)
+            || finding.isStall()
+            || (finding.violates(Rules.LESSON) && finding.evidence().isEmpty());
     int detectedAt = eventIsMissing || isAtOtherNode() ? NO_EVENT : captionKey(finding.at());
     int excludedEvent = isAtOtherNode() ? finding.at() : detectedAt;
 
@@ -93,7 +96,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
       }
       if (eventIsMissing) {
         // Show the calls that are still waiting for it.
-        if (step.stream().anyMatch(i -> timeline.event(i) instanceof TraceEvent.Call)) {
+        if (step.stream().anyMatch(i -> isAwaitedCall(timeline.event(i)))) {
           candidates.add(step.getFirst());
         }
       } else if (hasKeyEvent(step) || substitutesForKeyEvent(step)) {
@@ -103,8 +106,48 @@ record ProofSteps(Finding finding, Timeline timeline) {
     TreeMap<Integer, String> captions = new TreeMap<>();
     int skipped = Math.max(0, candidates.size() - MAX_EARLIER_CAPTIONS);
     candidates.stream().skip(skipped).forEach(index -> captions.put(index, caption(index)));
+    captions.putAll(lastLogChanges());
     addFinalCaption(captions, detectedAt, reason);
     return captions;
+  }
+
+  /** A call of done waits for nothing, unless min() fails to rise. */
+  private boolean isAwaitedCall(TraceEvent event) {
+    return event instanceof TraceEvent.Done
+        ? finding.violates(Rules.MIN_PROGRESS)
+        : event instanceof TraceEvent.Call;
+  }
+
+  /** A test that rejects a server's reply cites only that. Its log's last changes led there. */
+  private Map<Integer, String> lastLogChanges() {
+    Map<Integer, String> changes = new TreeMap<>();
+    int last = timeline.eventOf(finding);
+    if (!finding.violates(Rules.LESSON)
+        || finding.evidence().isEmpty()
+        || !finding.steps().isEmpty()
+        || !timeline.has(last)
+        || !(timeline.event(last) instanceof TraceEvent.Reply reply)) {
+      return changes;
+    }
+    LogHistory log = ServerTable.of(timeline).log();
+    for (int index = timeline.firstOfStep(last) - 1;
+        index >= 0 && changes.size() < MAX_EARLIER_CAPTIONS;
+        index--) {
+      int server = reply.from();
+      int before = log.snapshotLength(index - 1, server);
+      int now = log.snapshotLength(index, server);
+      if (now != before) {
+        String change =
+            now < before
+                ? "goes back from a snapshot up to " + before + " to one"
+                : "has a snapshot";
+        changes.put(index, "%s %s up to %d".formatted(timeline.laneName(server), change, now));
+      } else if (timeline.lane(index) == server
+          && log.updateAt(index, server).action() != LogHistory.Action.NONE) {
+        changes.put(index, caption(index));
+      }
+    }
+    return changes;
   }
 
   /** Adds the violation's reason, at the detecting event if it is already true there. */
@@ -127,7 +170,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
   private boolean isDetectedAfter(int index) {
     boolean concernsResult =
         finding.kind() == Finding.Kind.WRONG_ANSWER || finding.kind() == Finding.Kind.REPEATED;
-    boolean later = finding.isStall() || timeline.time(timeline.size() - 1) > timeline.time(index);
+    boolean later = timeline.time(timeline.size() - 1) > timeline.time(index);
     return later
         && !concernsResult
         && timeline.trace().failure().filter(finding::equals).isPresent();
@@ -194,6 +237,7 @@ record ProofSteps(Finding finding, Timeline timeline) {
       ids.add(finding.at());
     }
     finding.steps().forEach(step -> ids.add(step.event()));
+    ids.addAll(lastLogChanges().keySet());
     List<TraceEvent> proof =
         finding.evidence().stream().flatMap(id -> timeline.run().event(id).stream()).toList();
     proof.stream()

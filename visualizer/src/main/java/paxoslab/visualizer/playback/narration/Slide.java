@@ -53,6 +53,15 @@ public record Slide(
     this(sentence, kind, violation, boxes, correctChoice, null);
   }
 
+  /** The same for an audience, which has time for only the beginning of a long explanation. */
+  public Slide abridged() {
+    List<ProofPoint> shorter =
+        boxes.stream()
+            .map(box -> box instanceof ProofPoint.Reason reason ? reason.abridged() : box)
+            .toList();
+    return new Slide(sentence, kind, violation, shorter, correctChoice, note);
+  }
+
   /** The boxes that have a number. In a question or its answer, these are the choices. */
   public List<ProofPoint.Numbered> numberedBoxes() {
     return boxes.stream()

@@ -77,6 +77,16 @@ public record Snippet(List<Row> rows) {
     }
   }
 
+  /** A sentence in place of lines that aren't available. */
+  public static Snippet ofProse(String sentence) {
+    return new Snippet(List.of(new Row(Row.NO_NUMBER, 0, sentence, Kind.PROSE, /* gap= */ false)));
+  }
+
+  /** The sentence that takes the place of the code, if any. */
+  public Optional<String> prose() {
+    return rows.stream().filter(row -> row.kind() == Kind.PROSE).map(Row::text).findFirst();
+  }
+
   /** The length of the rows' longest tag; 0 outside a diff. */
   public int tagLength() {
     return rows.stream().mapToInt(row -> row.tag().length()).max().orElse(0);
@@ -92,7 +102,9 @@ public record Snippet(List<Row> rows) {
     /** A line that only the correct code has. */
     FIX,
     /** The heading above a file's lines in a diff. */
-    FILE_NAME
+    FILE_NAME,
+    /** A sentence that takes the place of all code. */
+    PROSE
   }
 
   /** A statement whose lines, {@code first} to {@code last}, are joined into one text. */

@@ -16,7 +16,7 @@ import paxoslab.visualizer.playback.Wording;
 public record FindingText(Finding finding, Timeline timeline) {
   /** The headline. */
   public String verdict() {
-    return forDiagram(ViolationHeadline.wideText(finding, timeline.trace()));
+    return forDiagram(ViolationHeadline.slideText(finding, timeline.trace()));
   }
 
   /** The headline in a few words. */

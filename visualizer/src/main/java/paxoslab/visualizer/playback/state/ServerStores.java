@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.rules.StoreRules;
 import paxoslab.trace.Finding;
@@ -96,8 +97,11 @@ public final class ServerStores {
 
   /** Abbreviates a long value to the text that was written twice, with an ellipsis for the rest. */
   public String abbreviate(String value) {
-    return repeatedWrites.stream()
-        .map(TimelineOperation::written)
+    Stream<String> ofLab =
+        timeline.trace().findings().stream()
+            .filter(finding -> finding.kind() == Finding.Kind.REPEATED)
+            .flatMap(finding -> finding.facts().values().stream());
+    return Stream.concat(repeatedWrites.stream().map(TimelineOperation::written), ofLab)
         .filter(text -> !text.isEmpty() && value.contains(text))
         .findFirst()
         .map(Pattern::quote)
