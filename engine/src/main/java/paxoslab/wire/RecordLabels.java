@@ -42,6 +42,8 @@ public final class RecordLabels {
   /** How the values of a placeholder are formatted. */
   private enum Style {
     STANDARD,
+    /** Gives only the ends of a list, such as {@code 3–6} or {@code "a", …, "d"}. */
+    BRIEF,
     /** Shortens consecutive numbers to a range, and uses the report templates of nested records. */
     REPORT
   }
@@ -226,6 +228,11 @@ public final class RecordLabels {
     return fill(template, record, Style.STANDARD);
   }
 
+  /** The same with only the first and the last item of each list. */
+  public static String fillBriefly(String template, Value.Struct record) {
+    return fill(template, record, Style.BRIEF);
+  }
+
   private static String fill(String template, Value.Struct record, Style style) {
     return PLACEHOLDER
         .matcher(template)
@@ -272,14 +279,16 @@ public final class RecordLabels {
     int last = values.size() - 1;
     if (last == 0) {
       return values.getFirst();
-    } else if (style == Style.REPORT && isRange(values)) {
+    } else if (style == Style.REPORT && values.size() >= MIN_RANGE_SIZE && areConsecutive(values)) {
       return values.getFirst() + " to " + values.get(last);
+    } else if (style == Style.BRIEF && last > 1) {
+      return values.getFirst() + (areConsecutive(values) ? "–" : ", …, ") + values.get(last);
     }
     return String.join(", ", values.subList(0, last)) + " and " + values.get(last);
   }
 
-  private static boolean isRange(List<String> values) {
-    if (values.size() < MIN_RANGE_SIZE || !values.getFirst().matches("\\d{1,9}")) {
+  private static boolean areConsecutive(List<String> values) {
+    if (!values.getFirst().matches("\\d{1,9}")) {
       return false;
     }
     int first = Integer.parseInt(values.getFirst());

@@ -23,6 +23,14 @@ class RecordLabelsTest {
   }
 
   @Test
+  void aBriefLabelHasARangeOnlyForConsecutiveNumbers() {
+    assertThat(
+            RecordLabels.fillBriefly(
+                "slot {keys}, id {ids}", state(numbers(3, 4, 5, 6), numbers(1, 2, 4))))
+        .isEqualTo("slots 3–6, ids 1, …, 4");
+  }
+
+  @Test
   void recordsOfTwoLabsWithOneNameKeepTheirLabels() {
     class First {
       record WordsTestCopy(int index) {}

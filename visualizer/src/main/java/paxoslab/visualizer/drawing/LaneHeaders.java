@@ -12,6 +12,7 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.drawing.layout.HeadingRoom;
 import paxoslab.visualizer.drawing.layout.TableMoment;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Acceptors;
@@ -117,7 +118,7 @@ final class LaneHeaders extends DiagramPainter {
   /** The width of the lane headers with names only. */
   static double namesOnlyWidth(Sketch sketch, Timeline timeline) {
     return sketch.px(
-        ShardHistory.of(timeline).isPresent()
+        ShardHistory.of(timeline).isPresent() || GroupLanes.areUsed(timeline)
             ? GROUP_NAME_WIDTH
             : DiagramSizes.LEFT_MARGIN + NAME_WIDTH + 4);
   }

@@ -156,7 +156,7 @@ final class LaneLogs extends DiagramPainter {
               : symbol == LogCells.Symbol.BARE_EPOCH
                   && StateColumns.isInstanceReplay(timeline, content);
       if (!isOnLanes) {
-        legend.note(
+        legend.hint(
             switch (symbol) {
               case TENTATIVE -> "outlined cell: " + terms.tentativeLabel();
               case DECIDED -> "filled cell: " + terms.finalLabel();

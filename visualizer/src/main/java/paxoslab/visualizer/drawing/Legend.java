@@ -3,11 +3,13 @@ package paxoslab.visualizer.drawing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
@@ -46,6 +48,20 @@ final class Legend {
   private final Map<String, Entry> entriesByText = new LinkedHashMap<>();
   private final Set<String> notes = new TreeSet<>();
 
+  private final Set<String> hints = new LinkedHashSet<>();
+  private boolean prefersOneRow;
+
+  /** Leaves out the hints and the colours, as far as they would need a second row. */
+  void preferOneRow() {
+    prefersOneRow = true;
+  }
+
+  /** Adds a remark without which the diagram is still true. */
+  void hint(String text) {
+    notes.add(text);
+    hints.add(text);
+  }
+
   /** Explains the colour of a line. */
   void line(String text, int ink) {
     add(Kind.LINE, text, stroke(ink, /* dash= */ 0));
@@ -70,7 +86,7 @@ final class Legend {
   }
 
   void explainInstanceSign() {
-    notes.add("# marks the instance");
+    hint("# marks the instance");
   }
 
   /** Adds a remark without a symbol. */
@@ -109,6 +125,11 @@ final class Legend {
     entries.sort(Comparator.comparing(Entry::kind));
     notes.forEach(note -> entries.add(new Entry(Kind.NOTE, note, (any, at) -> {})));
     double room = place.width() - page.px(2 * INSET);
+    for (Entry entry : dispensable(entries)) {
+      if (prefersOneRow && wrap(page, entries, room).size() > 1) {
+        entries.remove(entry);
+      }
+    }
     List<List<Entry>> rows = wrap(page, entries, room);
     while (rows.size() > MAX_ROWS) {
       entries.remove(0);
@@ -131,6 +152,17 @@ final class Legend {
       }
       y += page.px(ROW_HEIGHT);
     }
+  }
+
+  /** In the order in which they give way. The arrows have labels, and the status names the cut. */
+  private List<Entry> dispensable(List<Entry> entries) {
+    return Stream.of(
+            entries.stream().filter(entry -> entry.kind() == Kind.LINE),
+            hints.stream()
+                .flatMap(hint -> entries.stream().filter(entry -> entry.text().equals(hint))),
+            entries.stream().filter(entry -> entry.kind() == Kind.SHADE))
+        .flatMap(stream -> stream)
+        .toList();
   }
 
   private static List<List<Entry>> wrap(Sketch page, List<Entry> entries, double room) {

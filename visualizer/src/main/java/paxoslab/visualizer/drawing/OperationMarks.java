@@ -62,7 +62,7 @@ final class OperationMarks extends DiagramPainter {
     if (!plan.isReplay() && !plan.isWhatIf() && !plan.isVerdict() && !areCounted && omitsAny()) {
       legend.note("some operations omitted");
     } else if (plan.isReplay() && !drawn.isEmpty()) {
-      legend.note("bar: operation, dashed while pending");
+      legend.hint("bar: operation, dashed while pending");
     }
   }
 

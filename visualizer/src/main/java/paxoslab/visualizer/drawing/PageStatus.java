@@ -7,13 +7,14 @@ import paxoslab.api.AcceptArgs;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Mark.Font;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.layout.Gap;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
-/** Writes above a replay's lanes what holds now: the chosen value and the partition. */
+/** Writes above a replay's lanes the chosen value or what is omitted, and the partition. */
 final class PageStatus extends DiagramPainter {
   private static final double GAP = 24;
 
@@ -27,10 +28,9 @@ final class PageStatus extends DiagramPainter {
         Cut.after(plan.present(), timeline).stream()
             .map(cut -> cut.status(timeline))
             .collect(Collectors.joining("; "));
-    legend.note("time not to scale");
-    if (protocol.drawsVoteBoxes()) {
-      legend.note("only this step's arrows");
-    }
+    legend.preferOneRow();
+    legend.hint(
+        protocol.drawsVoteBoxes() ? "only this step's arrows" : "only this step and its causes");
     double axisStart = new VoteMarks(plan).axisStart();
     if (axisStart > area.x()) {
       double end = axisStart - sketch.px(8) - sketch.width("earlier", plainFont(14));
@@ -38,6 +38,9 @@ final class PageStatus extends DiagramPainter {
     }
     double left = write(area.x(), choice(page), boldFont(14), theme.words(theme.decided()));
 
+    if (!protocol.drawsVoteBoxes() && !page.gaps().isEmpty()) {
+      left = write(left, Gap.sum(page.gaps()).describe(timeline), plainFont(14), theme.muted());
+    }
     String fitting = sketch.fit(partition, plainFont(14), area.right() - left);
     write(
         area.right() - sketch.width(fitting, plainFont(14)), fitting, plainFont(14), theme.text());

@@ -67,7 +67,10 @@ final class PauseMarks extends DiagramPainter {
   /** Comes before the shading of cuts, which would otherwise hide parts of the bands. */
   void drawGaps() {
     if (content instanceof Content.Replay page) {
-      page.gaps().forEach(gap -> drawLabelledGap(gap, Labels.CURRENT));
+      // A page of one step has no place for what precedes it, so its status counts that.
+      if (protocol.drawsVoteBoxes()) {
+        page.gaps().forEach(gap -> drawLabelledGap(gap, Labels.CURRENT));
+      }
     } else if (content instanceof Content.Excerpt excerpt
         && shownViolation().isPresent()
         && !plan.isOfResults()

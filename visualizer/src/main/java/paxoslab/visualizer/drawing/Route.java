@@ -94,18 +94,6 @@ public record Route(Arrow arrow, List<Point> points) {
   }
 
   /**
-   * The same for a message that left before the page, and enters it beside its sender's lane.
-   *
-   * @param lanes the distance from that lane, as a fraction of its height
-   */
-  Route fromEdge(Viewport view, double lanes) {
-    double side = arrow.loopback() ? -1 : Math.signum(end().y() - start().y());
-    Point edge = new Point(view.area().x(), start().y() + side * lanes * view.laneHeight());
-    return new Route(
-        arrow, List.of(edge, new Point(view.x(Math.max(arrow.start(), arrow.end())), end().y())));
-  }
-
-  /**
    * A stump stops short of the sign of a pause that its message doesn't outlast.
    *
    * @param ends the index of the event at which it arrives or is lost, drawn or not; -1 for none

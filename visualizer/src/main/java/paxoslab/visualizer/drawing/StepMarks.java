@@ -13,12 +13,13 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.DiagramSizes;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.wire.Brief;
 
-/** Draws the messages of a replayed step in full colour, over the fainter ones of earlier steps. */
+/** Draws the messages of a replayed step in full colour, over the fainter ones that caused it. */
 final class StepMarks extends DiagramPainter {
-  static final double EARLIER_OPACITY = 0.36;
+  static final double EARLIER_OPACITY = 0.55;
   private static final double DIMMED_OPACITY = 0.12;
 
   /**
@@ -29,10 +30,6 @@ final class StepMarks extends DiagramPainter {
   private static final double CLOCK_WIDTH = 16;
   private static final int MIN_LABEL_CHARS = 9;
   private static final double MAX_LANES_TO_GO = 0.3;
-
-  // Where messages enter a page, in lanes from their sender's.
-  private static final double MIN_EDGE_DISTANCE = 0.2;
-  private static final double EDGE_SPREAD = 0.3;
 
   private final Content.Replay step;
 
@@ -55,22 +52,24 @@ final class StepMarks extends DiagramPainter {
     for (Route route : Route.apart(routes, sketch.px(CLOCK_WIDTH), plan)) {
       Arrow arrow = route.arrow();
       boolean current = step.current().arrows().contains(arrow) || causesChange(arrow);
-      // The servers' messages from earlier pages are too many to show before they arrive.
-      boolean isAwaited = arrow.start() < step.firstEvent() && arrow.isUnderWay(plan.present());
-      if (plan.isHidden(arrow.start()) || (isAwaited && !current && !arrow.isOfClient(timeline))) {
+      if (plan.isHidden(arrow.start())) {
         continue;
       }
       Polyline line = labels.arrow(draw(route.clear(plan), current));
-      boolean isAck = MessageLabel.of(arrow, timeline).kind() == MessageLabel.Kind.ACK;
-      // Among the clients' bars, a label would seem to belong to a neighbour.
-      if (!plan.isOfBar(arrow) && (current || !isAck)) {
+      MessageLabel.Kind kind = MessageLabel.of(arrow, timeline).kind();
+      // A client's bar names its request and its result.
+      boolean isInBar =
+          plan.isOfBar(arrow)
+              && kind != MessageLabel.Kind.RETRY
+              && !arrow.rejected()
+              && !arrow.copy();
+      if (!isInBar && (current || kind != MessageLabel.Kind.ACK)) {
         int requestColumn =
             timeline.column(Math.max(0, timeline.matter().requestIndex(arrow.start())));
         int ink = current ? theme.text() : theme.muted();
         linesByLabel
             .computeIfAbsent(
-                new SharedLabel(texts(arrow, current), requestColumn, current, ink),
-                _ -> new ArrayList<>())
+                new SharedLabel(texts(arrow), requestColumn, current, ink), _ -> new ArrayList<>())
             .add(line);
       }
     }
@@ -98,23 +97,30 @@ final class StepMarks extends DiagramPainter {
             .anyMatch(point -> Origins.stimulus(timeline, point) == arrow.end());
   }
 
-  /** A label and its shorter forms. A duplicate says so until a caption does. */
-  private List<String> texts(Arrow arrow, boolean current) {
+  /** A label and its shorter forms. */
+  private List<String> texts(Arrow arrow) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     String word = Brief.fit(label.word(), MIN_LABEL_CHARS);
-    return arrow.copy() && !current
-        ? List.of("duplicate: " + plan.label(arrow))
+    if (arrow.rejected() && arrow.phase() == Phase.OTHER) {
+      // The caption has the reason, which needn't be the term in the reply.
+      return List.of(label.brief(), word);
+    }
+    return arrow.copy()
+        ? List.of("duplicate: " + plan.label(arrow), "duplicate: " + label.name())
         : List.of(plan.label(arrow), label.brief(), label.name(), word);
   }
 
   private Route route(Arrow arrow) {
     Route route = Route.of(arrow, plan).beforePause(arrow.end(), view).beforeLater(plan);
-    if (arrow.start() < step.firstEvent()) {
-      // Further from a client's bar, or below it, the message would begin in a text.
-      double nearness = view.y(arrow.to()) < view.y(arrow.from()) ? 0.3 : 0;
+    if (Route.isTooLate(arrow, timeline) && timeline.isClient(arrow.to())) {
+      // On the client's lane, it would seem to complete the operation whose bar is there now.
+      double lanes = Math.abs(route.end().y() - route.start().y()) / view.laneHeight();
+      route = new Route(arrow, route.until(1 - Route.UNHEARD_BEFORE / lanes));
+    }
+    if (arrow.isLost() && arrow.end() >= 0 && !plan.isWith(arrow.end(), arrow.start())) {
+      // A loss in flight has its own place in time.
       route =
-          route.fromEdge(
-              view, edgeDistance(arrow) * (timeline.isClient(arrow.from()) ? nearness : 1));
+          new Route(arrow, List.of(route.start(), new Point(view.x(arrow.end()), route.end().y())));
     }
     for (int index : plan.evidence()) {
       if (plan.hasDisc(index) && plan.lane(index) == arrow.to()) {
@@ -124,21 +130,6 @@ final class StepMarks extends DiagramPainter {
     return plan.hasBars() && timeline.isClient(arrow.to())
         ? route.endingAt(sketch.px(DiagramSizes.BAR_HEIGHT) / 2, false)
         : route;
-  }
-
-  /** A node's earlier messages have come further. From one point, they would seem a broadcast. */
-  private double edgeDistance(Arrow arrow) {
-    List<Integer> departures =
-        step.earlier().arrows().stream()
-            .filter(other -> other.from() == arrow.from() && other.start() < step.firstEvent())
-            .map(other -> timeline.column(other.start()))
-            .distinct()
-            .toList();
-    long later =
-        departures.stream().filter(column -> column > timeline.column(arrow.start())).count();
-    // A crashed node's lane begins with a word.
-    double nearest = Math.max(MIN_EDGE_DISTANCE, sketch.px(8) / view.laneHeight());
-    return nearest + EDGE_SPREAD * later / Math.max(1, departures.size());
   }
 
   /** Draws a message as far as it has come, and returns its line. */

@@ -2,6 +2,7 @@ package paxoslab.visualizer.playback;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import paxoslab.lab.Lab;
 import paxoslab.lab.Role;
 import paxoslab.topology.ActiveFaults;
@@ -57,16 +58,21 @@ public final class GroupLanes {
    * of its class, as in {@code master}. Any other has its own, as in {@code group g1}.
    */
   public static String titleOf(Header.Group group, Timeline run) {
+    return kindOf(group, run).orElse("group " + group.name());
+  }
+
+  /** The kind of a group that is the only one of its kind, such as {@code master}. */
+  public static Optional<String> kindOf(Header.Group group, Timeline run) {
     int position = run.trace().header().groups().indexOf(group);
     for (Role role : run.lab().map(Lab::servers).orElse(List.of())) {
       if (position == 0 && role.count() == 1) {
         String kind = role.className().replaceFirst("(?<=.)Server$", "");
-        return kind.replaceAll("(?<=.)(?=\\p{Lu})", " ").toLowerCase(Locale.ROOT);
+        return Optional.of(kind.replaceAll("(?<=.)(?=\\p{Lu})", " ").toLowerCase(Locale.ROOT));
       } else if (role.count() == 0 || position < role.count()) {
         break;
       }
       position -= role.count();
     }
-    return "group " + group.name();
+    return Optional.empty();
   }
 }

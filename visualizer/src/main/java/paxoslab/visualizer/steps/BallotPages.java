@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.util.BinarySearch;
+import paxoslab.visualizer.chapters.RunChapters;
 import paxoslab.visualizer.drawing.canvas.Memo;
 import paxoslab.visualizer.drawing.layout.Axis;
 import paxoslab.visualizer.drawing.layout.BallotAxis;
@@ -27,9 +28,9 @@ import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 
 /**
- * The pages of a Paxos instance. A page takes steps while their boxes fit a slide at full size, and
- * is laid out as a whole, so nothing moves. The next page begins with the ballots that are still
- * open, as far as it has room for them, after the earlier votes that still hold.
+ * The pages of a Paxos instance. A page takes steps of one chapter while their boxes fit a slide at
+ * full size, and is laid out as a whole, so nothing moves. The next page begins with the ballots
+ * that are still open, as far as it has room for them, after the earlier votes that still hold.
  */
 final class BallotPages implements Pages {
 
@@ -64,7 +65,7 @@ final class BallotPages implements Pages {
       symbols.addAll(step.layer().points());
       step.claims().forEach(claim -> claim.votes().forEach(this::addSymbols));
     }
-    for (Arrow message : chapter.drawn().arrows()) {
+    for (Arrow message : chapter.messages()) {
       Stream.of(message.start(), message.end())
           .flatMap(index -> Votes.of(run).boxesOf(index).stream())
           .filter(box -> box.isUnknown() || (box.inferred() && box.place() == message.start()))
@@ -157,6 +158,9 @@ final class BallotPages implements Pages {
   private Page fill(int firstStep, int firstEvent) {
     int end = Math.min(firstStep + 1, steps.size());
     while (end < steps.size()
+        && RunChapters.of(run)
+            .spanAround(steps.get(firstStep).index())
+            .contains(steps.get(end).index())
         && firstClaimedEvent(end) >= firstEvent
         && fits(new Page(firstStep, end + 1, firstEvent), 1)) {
       end++;

@@ -2,10 +2,8 @@ package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -16,26 +14,26 @@ import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.narration.Captions;
+import paxoslab.visualizer.playback.narration.VoteTally;
 import paxoslab.visualizer.playback.selection.CountedVotes;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.LogHistory;
-import paxoslab.visualizer.playback.state.ObjectHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.TimelineOperation;
-import paxoslab.wire.Brief;
+import paxoslab.wire.Value;
 
 /**
  * Describes what happens at nodes apart from messages: calls, results, faults and changes of state.
  */
 record ChangeCaptions(Timeline run) {
-  private static final int MAX_RESULT_LENGTH = 64;
+  private static final int MAX_RESULT_LENGTH = 24;
   private static final int MAX_LISTED_VALUES = 3;
 
   /** Describes an action at one node or several. */
-  Clause clause(Action action) {
+  Clause clause(Action action, CaptionRoom room) {
     int index = action.index();
     TraceEvent event = run.event(index);
     Set<Integer> lanes = action.layer().lanes(run);
@@ -50,22 +48,24 @@ record ChangeCaptions(Timeline run) {
     if (operation != null) {
       return operationClause(subject, operation, event);
     } else if (event instanceof TraceEvent.Start) {
-      return startsClause(action);
+      return startsClause(action, room);
     } else if (event instanceof TraceEvent.Done done) {
       return new Clause(subject, "call%s done(%d)".formatted(verbEnding, done.seq()));
     } else if (Acceptors.of(run).learns(index)
         || (event instanceof TraceEvent.StatusIs result && result.isChosen())) {
       String verb = Acceptors.of(run).learns(index) ? "learn" : "report";
+      String fact =
+          "%s%s that %s is chosen"
+              .formatted(
+                  verb, verbEnding, StepCaptions.formatValue(run.matter().value(index), run));
       return new Clause(
           subject,
-          "%s%s that %s is chosen%s"
-              .formatted(
-                  verb,
-                  verbEnding,
-                  StepCaptions.formatValue(run.matter().value(index), run),
-                  singular ? PhaseCaptions.sourceOfDecision(index, run) : ""));
+          room.without(subject + " ")
+              .withDetail(
+                  fact,
+                  singular ? List.of(PhaseCaptions.sourceOfDecision(index, run)) : List.of()));
     } else if (event instanceof TraceEvent.MinIs) {
-      return Clause.whole(describeRisesOfMin(action.layer().points()));
+      return Clause.whole(describeRisesOfMin(action.layer().points(), room));
     } else if (event instanceof TraceEvent.Kill) {
       return new Clause(subject, singular ? "crashes" : "crash");
     } else if (event instanceof TraceEvent.Restart restart) {
@@ -73,11 +73,11 @@ record ChangeCaptions(Timeline run) {
     } else if (action.kind() == Action.Kind.FAULT) {
       return Clause.whole(new Captions(run).clause(index));
     }
-    return roleOrLogClause(subject, action);
+    return roleOrLogClause(subject, action, room);
   }
 
   /** Describes results of min() with the same number. */
-  String describeRisesOfMin(List<Integer> results) {
+  String describeRisesOfMin(List<Integer> results, CaptionRoom room) {
     int min = ((TraceEvent.MinIs) run.event(results.getFirst())).number();
     // A buggy peer may keep the instances all the same.
     String rise =
@@ -89,43 +89,32 @@ record ChangeCaptions(Timeline run) {
         results.stream()
             .allMatch(index ->
                 ForgettingTracker.of(run).awaitedPeers(index, run.lane(index), min - 1).isEmpty());
-    return StepCaptions.listNames(results.stream().map(run::lane).toList(), run)
-        + " "
-        + rise
-        + (hasHeardFromAll && run.peerLanes().size() > 1
-            ? ", having heard that all peers are done"
-            : "");
+    return room.withDetail(
+        StepCaptions.listNames(results.stream().map(run::lane).toList(), run) + " " + rise,
+        hasHeardFromAll && run.peerLanes().size() > 1
+            ? List.of(", having heard that all are done", ", as all are done")
+            : List.of());
   }
 
-  private Clause startsClause(Action action) {
+  private Clause startsClause(Action action, CaptionRoom room) {
     Map<NodeActions.Start, List<Integer>> byKind =
         action.layer().points().stream()
             .sorted(Comparator.comparingInt(run::lane))
             .collect(
                 Collectors.groupingBy(
                     index -> NodeActions.start(index, run), TreeMap::new, Collectors.toList()));
-    // Beside another kind, the starts that can't change a proposal are only mentioned.
-    List<Integer> idle = new ArrayList<>();
-    if (byKind.size() > 1) {
-      idle.addAll(Objects.requireNonNullElse(byKind.remove(NodeActions.Start.REPEATED), List.of()));
-      idle.addAll(
-          Objects.requireNonNullElse(byKind.remove(NodeActions.Start.ALREADY_LEARNED), List.of()));
-    }
-    List<Clause> clauses = new ArrayList<>();
-    byKind.forEach((kind, starts) ->
-        clauses.add(
-            new Clause(
-                StepCaptions.listNames(starts.stream().map(run::lane).toList(), run),
-                describeStarts(kind, starts))));
-    if (!idle.isEmpty()) {
-      String names = StepCaptions.listNames(idle.stream().map(run::lane).toList(), run);
-      String rest = idle.size() == 1 ? "already has a value" : "already have a value";
-      clauses.add(
-          new Clause(names, clauses.isEmpty() ? "are asked to propose, but " + rest : rest));
-    }
-    return clauses.size() == 1
-        ? clauses.getFirst()
-        : Clause.whole(clauses.stream().map(Clause::text).collect(Collectors.joining("; ")));
+    // The kinds are in the order of their importance.
+    Map.Entry<NodeActions.Start, List<Integer>> main = byKind.entrySet().iterator().next();
+    List<Integer> lanes = main.getValue().stream().map(run::lane).toList();
+    boolean areAll = lanes.size() > MAX_LISTED_VALUES && lanes.containsAll(run.peerLanes());
+    String subject = areAll ? "all peers" : StepCaptions.listNames(lanes, run);
+    boolean areOthersIdle = byKind.size() > 1 && main.getKey() == NodeActions.Start.FIRST;
+    return new Clause(
+        subject,
+        room.without(subject + " ")
+            .withDetail(
+                describeStarts(main.getKey(), main.getValue()),
+                areOthersIdle ? List.of("; the other starts are repeated or late") : List.of()));
   }
 
   private String describeStarts(NodeActions.Start kind, List<Integer> starts) {
@@ -162,22 +151,40 @@ record ChangeCaptions(Timeline run) {
     };
   }
 
-  private Clause roleOrLogClause(String subject, Action action) {
+  private Clause roleOrLogClause(String subject, Action action, CaptionRoom room) {
     int index = action.index();
     if (NodeActions.beginsToLead(index, run)) {
       String leads = Roles.of(run).at(index, action.lane()).predicate();
-      List<Integer> voters =
-          CountedVotes.of(run).votesFor(index).stream().map(Arrow::from).toList();
       // A vote for itself needs no message.
-      Set<Integer> allVoters = new HashSet<>(voters);
-      allVoters.add(action.lane());
+      List<String> voters =
+          new ArrayList<>(
+              CountedVotes.of(run).votesFor(index).stream()
+                  .map(Arrow::from)
+                  .filter(lane -> lane != action.lane())
+                  .distinct()
+                  .sorted()
+                  .map(run::laneName)
+                  .toList());
+      if (voters.isEmpty()) {
+        return new Clause(subject, leads);
+      }
+      voters.add("itself");
+      String tally = ": " + VoteTally.describe(voters.size(), action.lane(), run);
       return new Clause(
           subject,
-          voters.isEmpty()
-              ? leads
-              : leads + StepCaptions.tallySuffix(allVoters.size(), action.lane(), run));
+          room.without(subject + " ")
+              .firstFitting(
+                  leads + " with votes from " + Phrases.joinWithAnd(voters) + tally,
+                  leads + tally));
     } else if (NodeActions.stepsDown(index, run)) {
-      return new Clause(subject, "steps down");
+      Roles roles = Roles.of(run);
+      return new Clause(
+          subject,
+          "steps down"
+              + (roles.epochRises(index, action.lane())
+                  ? " on seeing %s %d"
+                      .formatted(roles.epochName(), roles.at(index, action.lane()).epoch())
+                  : ""));
     }
     LogHistory.Update update = ServerTable.of(run).log().updateAt(index, action.lane());
     return switch (update.action()) {
@@ -207,7 +214,7 @@ record ChangeCaptions(Timeline run) {
     return "%s that %s are chosen"
         .formatted(
             verb,
-            chosen.size() <= Wording.MAX_NAMES
+            chosen.size() <= MAX_LISTED_VALUES
                 ? Phrases.joinWithAnd(chosen)
                 : chosen.size() + " commands");
   }
@@ -227,15 +234,19 @@ record ChangeCaptions(Timeline run) {
     return text.isEmpty() ? "a no-op" : Wording.quoted(text, Wording.LABEL_VALUE);
   }
 
+  /** The end of a long string is what was appended last. */
+  private static String describeResult(Object result) {
+    return result instanceof Value.Text(String text)
+        ? Wording.quotedEnd(text, MAX_RESULT_LENGTH)
+        : Wording.value(result, 2 * MAX_RESULT_LENGTH);
+  }
+
   private Clause operationClause(String client, TimelineOperation operation, TraceEvent event) {
     String text = operation.text(Wording.LABEL_VALUE);
     if (event instanceof TraceEvent.Return result) {
       return new Clause(
           client + "'s " + text,
-          result.value() == null
-              ? "completes"
-              : "returns "
-                  + Brief.fit(ObjectHistory.resultText(run, operation), MAX_RESULT_LENGTH));
+          result.value() == null ? "completes" : "returns " + describeResult(result.value()));
     }
     return new Clause(client, "calls " + text);
   }

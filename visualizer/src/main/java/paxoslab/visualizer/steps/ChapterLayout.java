@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -18,46 +17,49 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
 /**
- * The rows and the log's columns of a chapter's pages. The servers that act in the chapter have the
- * same rows on all pages.
+ * The rows and the log's columns of a chapter's steps. The servers that act in the chapter have the
+ * same rows in all steps, and so have its clients if a slide has room for them. Otherwise, only the
+ * client that a step is about has its own row, and the others share one.
  *
- * <p>A slide has room for only a few clients and positions of the log. If a chapter has more, a
- * page keeps those of the page before, unless its steps need others. It then takes those that are
- * needed soonest, so that they change as seldom as possible. The other clients share one row.
+ * <p>A slide has room for only a few positions of the log. A step keeps those of the step before,
+ * unless it needs another. It then takes those that serve the most steps after it.
  */
 final class ChapterLayout {
   /** More rows are too low for their labels. */
-  private static final int MAX_ROWS = 8;
+  private static final int MAX_ROWS = 9;
 
-  private static final int MIN_CLIENT_ROWS = 2;
-  private static final int MAX_CLIENT_ROWS = 3;
-
-  /** The number of steps after a page's first whose needs count. */
+  /** The number of steps whose needs count when the log's columns change. */
   private static final int LOOKAHEAD = 60;
 
-  /** The clients that have their own rows on a page, from the top, and the log's positions. */
-  record Subjects(List<Integer> clients, List<Integer> positions) {
-    static final Subjects NONE = new Subjects(List.of(), List.of());
-  }
+  /** The clients that have their own rows in a step, from the top, and the log's positions. */
+  record Subjects(List<Integer> clients, List<Integer> positions) {}
 
   private final Timeline run;
   private final List<ActionGroup> steps;
+
+  /** Each step's arrows and symbols, with its causes. */
+  private final List<Layer> pictures;
+
   private final Set<Integer> servers = new TreeSet<>();
   private final List<Integer> actingClients;
   private final int ownClientRows;
   private final int logLength;
 
+  /** The subjects of the first steps, which are chosen on request. */
+  private final List<Subjects> subjects = new ArrayList<>();
+
   /**
    * Lays out a chapter.
    *
-   * @param firstEvent the first event that its pages cover
-   * @param drawn all that its pages draw
+   * @param firstEvent the first event that its steps cover
    */
-  ChapterLayout(Timeline run, List<ActionGroup> steps, int firstEvent, Layer drawn) {
+  ChapterLayout(Timeline run, List<ActionGroup> steps, int firstEvent) {
     this.run = run;
     this.steps = steps;
+    this.pictures =
+        steps.stream().map(step -> new StepCauses(run).addTo(step.layer(), step.index())).toList();
     int lastEvent = steps.isEmpty() ? run.size() - 1 : steps.getLast().index();
-    servers.addAll(drawn.lanes(run));
+    pictures.forEach(picture -> servers.addAll(picture.lanes(run)));
     if (!GroupLanes.areUsed(run)) {
       // A server's log also changes by messages that aren't drawn.
       IntStream.rangeClosed(firstEvent, lastEvent).map(run::lane).forEach(servers::add);
@@ -66,13 +68,24 @@ final class ChapterLayout {
     if (servers.isEmpty()) {
       servers.addAll(run.peerLanes());
     }
-    this.actingClients = steps.stream().flatMap(this::clients).distinct().sorted().toList();
-    int serverRows = serverRows(servers, GroupLanes.areUsed(run)).size();
-    int room = Math.clamp(MAX_ROWS - serverRows - 1, MIN_CLIENT_ROWS, MAX_CLIENT_ROWS);
-    // Without any other client, the shared row is free for one more.
+    List<Integer> acting = pictures.stream().flatMap(this::clients).distinct().sorted().toList();
+    // A single idle client has a row anyway, and so stays in its place among the others.
+    this.actingClients = allClients().size() == acting.size() + 1 ? allClients() : acting;
+    int sharedRows = allClients().size() > actingClients.size() ? 1 : 0;
+    int rows =
+        serverRows(servers, GroupLanes.areUsed(run)).size() + actingClients.size() + sharedRows;
     this.ownClientRows =
-        Math.min(actingClients.size(), allClients().size() == room + 1 ? room + 1 : room);
+        rows <= MAX_ROWS
+            ? actingClients.size()
+            : steps.stream()
+                .mapToInt(step -> (int) clients(step.layer()).count())
+                .reduce(1, Math::max);
     this.logLength = hasLog() ? logLength(lastEvent) : 0;
+  }
+
+  /** A step with its causes. The steps count from the chapter's first; it may have none. */
+  Layer picture(int step) {
+    return step < pictures.size() ? pictures.get(step) : Layer.EMPTY;
   }
 
   /** The length of the longest log after an event. */
@@ -101,73 +114,71 @@ final class ChapterLayout {
     return Protocol.of(run).hasLogBesideLanes() && !GroupLanes.areUsed(run);
   }
 
-  private Stream<Integer> clients(ActionGroup step) {
-    return step.layer().lanes(run).stream().filter(run::isClient);
+  private Stream<Integer> clients(Layer layer) {
+    return layer.lanes(run).stream().filter(run::isClient);
   }
 
-  /** The position that a step's caption is mainly about, if any. Of a range, it is the last. */
-  private Stream<Integer> position(ActionGroup step) {
-    if (!hasLog()) {
-      return Stream.empty();
-    }
+  /** The consecutive positions that a step is mainly about, or else its causes; ascending. */
+  private List<Integer> namedPositions(int number) {
+    ActionGroup step = steps.get(number);
     int instance = step.subjectInstance(run);
     List<Integer> named = NamedPositions.ofStep(run, step.index(), instance, step.layer());
-    int last = 0;
-    while (instance < 0 && last + 1 < named.size() && named.get(last + 1) == named.get(last) + 1) {
-      last++;
+    if (named.isEmpty()) {
+      named = NamedPositions.ofStep(run, step.index(), instance, pictures.get(number));
     }
-    return named.stream().skip(last).limit(1);
-  }
-
-  /** True if one page has room for what the steps from {@code first} to before {@code end} need. */
-  boolean fits(int first, int end) {
-    List<ActionGroup> page = steps.subList(first, end);
-    return page.stream().flatMap(this::clients).distinct().count() <= ownClientRows
-        && page.stream().flatMap(this::position).distinct().count() <= LogColumns.MAX_POSITIONS;
-  }
-
-  /** The subjects of the page with the steps from {@code first} to before {@code end}. */
-  Subjects subjects(int first, int end, Subjects previous) {
-    return new Subjects(
-        ownClients(first, end, previous.clients()), positions(first, end, previous.positions()));
-  }
-
-  private Stream<ActionGroup> upcoming(int first) {
-    return steps.subList(first, Math.min(steps.size(), first + LOOKAHEAD)).stream();
-  }
-
-  private List<Integer> ownClients(int first, int end, List<Integer> previous) {
-    if (first > 0
-        && steps.subList(first, end).stream().flatMap(this::clients).allMatch(previous::contains)) {
-      return previous;
+    int end = Math.min(1, named.size());
+    while (instance < 0 && end < named.size() && named.get(end) == named.get(end - 1) + 1) {
+      end++;
     }
-    Stream<Integer> spares = Stream.concat(previous.stream(), actingClients.stream());
+    return named.subList(Math.max(0, end - LogColumns.MAX_POSITIONS), end);
+  }
+
+  Subjects subjects(int step) {
+    Subjects previous =
+        subjects.isEmpty() ? new Subjects(List.of(), List.of()) : subjects.getLast();
+    for (int next = subjects.size(); next <= step && next < steps.size(); next++) {
+      previous =
+          new Subjects(ownClients(next, previous.clients()), positions(next, previous.positions()));
+      subjects.add(previous);
+    }
+    return step < subjects.size() ? subjects.get(step) : previous;
+  }
+
+  private List<Integer> ownClients(int step, List<Integer> previous) {
     return keepingRows(
         previous,
-        Stream.concat(upcoming(first).flatMap(this::clients), spares)
+        Stream.of(
+                clients(steps.get(step).layer()),
+                clients(pictures.get(step)),
+                previous.stream(),
+                actingClients.stream())
+            .flatMap(clients -> clients)
             .distinct()
             .limit(ownClientRows)
             .toList());
   }
 
-  /** Consecutive positions, if they can include those of the page's steps. */
-  private List<Integer> positions(int first, int end, List<Integer> previous) {
-    NavigableSet<Integer> needed =
-        new TreeSet<>(steps.subList(first, end).stream().flatMap(this::position).toList());
-    if (!hasLog() || steps.isEmpty() || (first > 0 && previous.containsAll(needed))) {
+  private List<Integer> positions(int step, List<Integer> previous) {
+    if (!hasLog()) {
+      return previous;
+    }
+    List<Integer> needed = namedPositions(step);
+    if (step > 0 && (needed.isEmpty() || previous.contains(needed.getLast()))) {
       return previous;
     } else if (needed.isEmpty()) {
-      needed.add(Math.max(0, logLength(steps.get(first).index()) - 1));
+      needed = List.of(Math.max(0, logLength(steps.get(step).index()) - 1));
     }
     // A position that no log ever has gets a column only if a message names it.
-    int limit = Math.max(Protocol.of(run).longestLog(), needed.last() + 1);
+    int limit = Math.max(Protocol.of(run).longestLog(), needed.getLast() + 1);
     int count = Math.min(limit, LogColumns.MAX_POSITIONS);
-    List<Integer> later = upcoming(first).flatMap(this::position).toList();
-    if (needed.last() - needed.first() >= count) {
-      return later.stream().distinct().limit(count).toList();
-    }
-    int best = Math.max(0, needed.last() - count + 1);
-    for (int start = best + 1; start <= Math.min(needed.first(), limit - count); start++) {
+    List<Integer> later =
+        IntStream.range(step, Math.min(steps.size(), step + LOOKAHEAD))
+            .mapToObj(this::namedPositions)
+            .filter(named -> !named.isEmpty())
+            .map(List::getLast)
+            .toList();
+    int best = Math.max(0, needed.getLast() - count + 1);
+    for (int start = best + 1; start <= Math.min(needed.getFirst(), limit - count); start++) {
       best = stepsServed(start, later) > stepsServed(best, later) ? start : best;
     }
     return IntStream.range(best, best + count).boxed().toList();

@@ -5,7 +5,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
 import paxoslab.topology.InjectedFault;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
@@ -63,24 +62,37 @@ record FaultCaptions(Timeline run) {
     } else if (before.isEmpty() || cut.isOneWay()) {
       return describe(cut);
     }
-    String oldSides = before.stream().map(this::sides).collect(Collectors.joining(" and "));
-    return "The partition changes from %s to %s".formatted(oldSides, sides(cut));
+    return "The partition changes to " + sides(cut);
   }
 
-  /** Says what an action's crashes erase. A file's name doesn't tell its instance. */
-  String crashSuffix(Action action, int instance) {
+  /** Says so if an action's crashes erase the learned value of an instance. */
+  String erasureSuffix(Action action, int instance) {
     Acceptors acceptors = Acceptors.of(run);
     List<Integer> erased = new ArrayList<>(acceptors.learners(action.firstEvent() - 1, instance));
     erased.removeAll(acceptors.learners(action.index(), instance));
-    String writes =
-        action.layer().points().stream()
-            .filter(_ -> instance < 0 || !acceptors.manyInstances())
-            .map(this::undoneWritesSuffix)
-            .collect(Collectors.joining());
-    String loss =
-        "; %s %s the learned value from memory"
+    if (erased.isEmpty()) {
+      return "";
+    }
+    return erased.containsAll(action.layer().lanes(run))
+        ? ", losing the learned value from memory"
+        : "; %s %s the learned value from memory"
             .formatted(StepCaptions.listNames(erased, run), erased.size() == 1 ? "loses" : "lose");
-    return writes + (erased.isEmpty() ? "" : loss);
+  }
+
+  /** Says which writes an action's crashes undo. A file's name doesn't tell its instance. */
+  String undoneWritesSuffix(Action action, int instance) {
+    List<Integer> crashes =
+        action.layer().points().stream()
+            .filter(_ -> instance < 0 || !Acceptors.of(run).manyInstances())
+            .filter(index -> !undoneWritesSuffix(index).isEmpty())
+            .toList();
+    return switch (crashes.size()) {
+      case 0 -> "";
+      case 1 -> undoneWritesSuffix(crashes.getFirst());
+      default ->
+          "; %s lose unsynced writes"
+              .formatted(StepCaptions.listNames(crashes.stream().map(run::lane).toList(), run));
+    };
   }
 
   /** Counts the writes that a crash undoes, and names their files; empty for any other event. */

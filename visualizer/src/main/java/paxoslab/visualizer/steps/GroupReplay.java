@@ -9,7 +9,6 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
@@ -56,15 +55,12 @@ final class GroupReplay {
     MessageActions messages = new MessageActions(run, rounds, nodeActions);
     List<Action> actions = new ArrayList<>(messages.actions());
     if (!actions.isEmpty()) {
-      // The last one stays, because a message without a step is drawn with the next step.
+      // The last one stays, so that the replay reaches the end of the run.
       actions.subList(0, actions.size() - 1).removeIf(this::isMinor);
     }
     addMoves(actions);
     return new ReplayPart(
-        /* instance= */ -1,
-        ActionGroup.join(actions, run),
-        new Layer(messages.drawn(), List.of()),
-        omitted);
+        /* instance= */ -1, ActionGroup.join(actions, run), messages.all(), omitted);
   }
 
   private NavigableMap<Integer, Attempt> repetitions(List<Round> rounds, List<Action> nodeActions) {
@@ -108,9 +104,9 @@ final class GroupReplay {
     return shards.moveArrivingAt(reply.start()).isPresent();
   }
 
-  /** A prompt reply needs one step. A poll has only that step, and none if it brings no news. */
+  /** A prompt reply needs one step. A poll has only that step. */
   private void findMinorMessages(List<Round> rounds) {
-    Set<GroupMessage> pollResults = new HashSet<>();
+
     for (Round round : rounds) {
       for (Arrow reply : round.messages()) {
         if (reply.kind() != Arrow.Kind.REPLY || !isPrompt(reply)) {
@@ -121,7 +117,6 @@ final class GroupReplay {
           minorArrivals.set(reply.start());
         } else if (isPoll(round) && round.messages().stream().allMatch(this::isPrompt)) {
           minorDepartures.set(round.start());
-          minorArrivals.set(reply.start(), !pollResults.add(groupMessage(reply)));
         }
       }
     }

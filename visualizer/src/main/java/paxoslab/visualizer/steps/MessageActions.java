@@ -26,7 +26,7 @@ import paxoslab.visualizer.playback.state.ServerTable;
  * requests, one for each batch of replies, and one for each message that is late or duplicated.
  *
  * <p>Some actions are <i>minor</i>, such as an acknowledgement or a promise beyond a majority. They
- * need no step if another follows soon, whose diagram then shows their messages.
+ * need no step if another follows soon.
  */
 final class MessageActions {
   /** A message is late after this much virtual time, and then gets a separate step. */
@@ -72,8 +72,8 @@ final class MessageActions {
     return actions;
   }
 
-  /** The messages to draw, including those without an action. */
-  List<Arrow> drawn() {
+  /** The messages, including those without an action. */
+  List<Arrow> all() {
     return drawn;
   }
 

@@ -1,12 +1,13 @@
 package paxoslab.visualizer.steps;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.Set;
-import java.util.StringJoiner;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.api.AcceptArgs;
@@ -23,12 +24,13 @@ import paxoslab.visualizer.playback.ballots.Tally;
 import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.narration.MessageLabel;
+import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.wire.Brief;
 
 /**
  * Words the {@link Claim}s of a Paxos phase, such as "p3 has 2 promises for ballot 8, and needs 3".
- * The first clause names the ballot, and the others refer to it.
+ * The main claim names the ballot, and one more may follow as a detail.
  */
 final class PhaseCaptions {
   private final Timeline run;
@@ -54,16 +56,53 @@ final class PhaseCaptions {
     this.isPrepare = action.firstArrow().phase() == Phase.PREPARE;
   }
 
-  String caption() {
-    StringJoiner text = new StringJoiner("; ");
-    for (Claim claim : action.claims()) {
-      if (claim.kind() != Claim.Kind.ADOPTED) {
-        text.add(clause(claim, /* isFirst= */ text.length() == 0));
-      }
+  String caption(CaptionRoom room) {
+    List<Claim> claims = new ArrayList<>(action.claims());
+    claims.removeIf(claim -> claim.kind() == Claim.Kind.ADOPTED);
+    // A rejection says more than the count of promises, because it has a reason.
+    Claim main =
+        claims.stream()
+            .filter(claim ->
+                claim.kind() == Claim.Kind.REJECTED
+                    && claims.getFirst().kind() == Claim.Kind.COUNTED)
+            .findFirst()
+            .orElse(claims.getFirst());
+    List<String> details = new ArrayList<>();
+    details.add(isPrepare && !has(Claim.Kind.PROPOSED) ? phaseTwoSuffix() : lateReportSuffix());
+    if (main.kind() == Claim.Kind.REJECTED) {
+      details.add(reason(main));
+    } else {
+      claims.stream()
+          .filter(claim -> !claim.equals(main))
+          .forEach(claim -> details.add(detail(claim, main, room)));
     }
-    return text
-        + lateRequestSuffix()
-        + (isPrepare && !has(Claim.Kind.PROPOSED) ? phaseTwoSuffix() : lateReportSuffix());
+    details.add(lateRequestSuffix());
+    details.add(main.kind() == Claim.Kind.MINORITY ? "" : delay(main));
+    return room.withDetail(clause(main, /* isFirst= */ true, room), details);
+  }
+
+  private String detail(Claim claim, Claim main, CaptionRoom room) {
+    if (claim.kind() == Claim.Kind.COUNTED && hasLearned()) {
+      return "";
+    }
+    List<Vote> replied =
+        main.votes().stream().filter(vote -> vote.acceptor() != action.lane()).toList();
+    if (claim.kind() == Claim.Kind.DROPPED
+        && main.kind() == Claim.Kind.GRANTED
+        && claim.votes().equals(replied)) {
+      boolean isLate =
+          PhaseClaims.whyDropped(claim.events().getFirst(), run) == TraceEvent.Why.LATE;
+      return ", but the "
+          + (replied.size() == 1 ? "reply is " : "replies are ")
+          + (isLate ? "too late" : "lost");
+    }
+    return "; " + clause(claim, /* isFirst= */ false, room);
+  }
+
+  private boolean hasLearned() {
+    return Acceptors.of(run)
+        .learners(action.index(), run.matter().instance(send))
+        .contains(action.lane());
   }
 
   private boolean hasTimedOut(int request) {
@@ -113,21 +152,25 @@ final class PhaseCaptions {
         : "";
   }
 
-  private String clause(Claim claim, boolean isFirst) {
+  private String clause(Claim claim, boolean isFirst, CaptionRoom room) {
     List<Integer> voters = claim.votes().stream().map(Vote::acceptor).toList();
     List<Integer> lanes = claim.events().stream().map(run::lane).toList();
     String name = requestName();
     return switch (claim.kind()) {
-      case SENT -> sender + " sends " + ReplyCaptions.quotedLabel(action.firstArrow(), run);
+      case SENT ->
+          sender
+              + " "
+              + RequestCaptions.verb(action.firstArrow(), run)
+              + " "
+              + ReplyCaptions.quotedLabel(action.firstArrow(), run);
       case MISSED ->
           (isFirst ? "%s's %s doesn't reach %s" : "the network also loses %s's %s to %s")
               .formatted(sender, name, names(arrows(claim).stream().map(Arrow::to).toList()));
-      case GRANTED -> grant(claim, voters) + delay(claim);
-      case REJECTED -> rejection(claim, voters, isFirst);
-      case REPEATED ->
-          subject(voters, "get") + " " + owner(voters) + name + " again" + delay(claim);
+      case GRANTED -> grant(claim, voters);
+      case REJECTED -> rejection(voters, isFirst);
+      case REPEATED -> subject(voters, "get") + " " + owner(voters) + name + " again";
       case COUNTED -> isFirst ? promiseCount() : receivedPromises();
-      case PROPOSED, ADOPTED -> proposal(claim.events().getFirst());
+      case PROPOSED, ADOPTED -> proposal(claim.events().getFirst(), room);
       case MAJORITY -> majority(claim.events().getFirst(), voters);
       case MINORITY -> grant(claim, voters) + ", which is no majority";
       case ARRIVED ->
@@ -136,16 +179,17 @@ final class PhaseCaptions {
       case DROPPED -> drop(claim, voters, isFirst);
       case ABANDONED -> "%s stops waiting for %s".formatted(sender, replies(voters, isFirst));
       case STRANDED -> sender + " has crashed";
-      case OVERTAKEN -> overtaking(claim, voters);
+      case OVERTAKEN -> overtaking(claim);
       case LEARNED ->
-          subject(lanes, "learn")
-              + " "
-              + label(run.matter().value(send))
-              + (lanes.size() == 1 ? sourceOfDecision(claim.events().getFirst(), run) : "");
+          room.withDetail(
+              subject(lanes, "learn") + " " + label(run.matter().value(send)),
+              lanes.size() == 1
+                  ? List.of(sourceOfDecision(claim.events().getFirst(), run))
+                  : List.of());
       case INFORMED ->
           "%s that %s is done up to instance %d"
               .formatted(subject(lanes, "hear"), sender, run.matter().instance(send));
-      case FORGOT -> new ChangeCaptions(run).describeRisesOfMin(claim.events());
+      case FORGOT -> new ChangeCaptions(run).describeRisesOfMin(claim.events(), room);
     };
   }
 
@@ -163,17 +207,16 @@ final class PhaseCaptions {
             proposers.received(accept, index).stream().map(Arrow::from).distinct().count()
                 >= proposers.needed(accept))
         .findFirst()
-        .map(accept -> " from the replies to its accept " + run.matter().ballot(accept))
+        .map(accept -> ": a majority has accepted its ballot " + run.matter().ballot(accept))
         .orElse("");
   }
 
-  private String rejection(Claim claim, List<Integer> voters, boolean isFirst) {
+  private String rejection(List<Integer> voters, boolean isFirst) {
     String rejects = subject(voters, "reject") + " ";
     if (!isFirst) {
       return rejects + (voters.equals(List.of(action.lane())) ? "it itself" : "it");
     }
-    Arrow request = run.arrows().leaving(send).findFirst().orElseThrow();
-    return rejects + owner(voters) + ReplyCaptions.quotedLabel(request, run) + reason(claim);
+    return rejects + owner(voters) + requestName();
   }
 
   private String requestName() {
@@ -192,7 +235,30 @@ final class PhaseCaptions {
                 votes.trailsItsAccept(vote)
                     && votes.overtaking(vote, vote.acceptor(), vote.index()).isEmpty())
         ? ", which accept %d has overtaken".formatted(ballot)
-        : delay(rejections);
+        : promisedSuffix(rejections.votes());
+  }
+
+  /** Names the promises that the rejections rest on; empty if an acceptor has none. */
+  private String promisedSuffix(List<Vote> rejections) {
+    Set<Integer> promised = new TreeSet<>();
+    for (Vote vote : rejections) {
+      OptionalInt highest =
+          votes.grantsInForce(vote.instance(), vote.acceptor(), vote.place()).stream()
+              .mapToInt(Vote::ballot)
+              .filter(vote::isPreemptedBy)
+              .max();
+      if (highest.isEmpty()) {
+        return "";
+      }
+      promised.add(highest.getAsInt());
+    }
+    return ": %s promised %s"
+        .formatted(
+            rejections.size() == 1 ? "it had" : "they had",
+            promised.size() == 1
+                ? "ballot " + promised.iterator().next()
+                : "ballots "
+                    + Phrases.joinWithAnd(promised.stream().map(String::valueOf).toList()));
   }
 
   /** Says how long a single straggler's request took. */
@@ -202,6 +268,7 @@ final class PhaseCaptions {
             .filter(message -> message.kind() == Arrow.Kind.REQUEST)
             .toList();
     return requests.size() == 1
+            && !claim.votes().isEmpty()
             && requests.getFirst().end() == claim.votes().getFirst().arrival()
             && requests.getFirst().isHeard()
         ? new ReplyCaptions(run).delaySuffix(requests.getFirst())
@@ -217,6 +284,19 @@ final class PhaseCaptions {
   }
 
   private String grant(Claim claim, List<Integer> voters) {
+    boolean asksOthers =
+        action.layer().arrows().stream()
+            .anyMatch(message ->
+                message.start() >= send
+                    && !message.loopback()
+                    && message.kind() == Arrow.Kind.REQUEST
+                    && message.isUnderWay(action.index()));
+    if (isPrepare
+        && asksOthers
+        && voters.equals(List.of(action.lane()))
+        && !has(Claim.Kind.OVERTAKEN)) {
+      return "%s sends prepare %d, and promises that ballot itself".formatted(sender, ballot);
+    }
     String grant =
         has(Claim.Kind.OVERTAKEN)
             ? names(voters) + (isPrepare ? " promised" : " accepted")
@@ -247,7 +327,7 @@ final class PhaseCaptions {
 
   private String verdict(Tally promises) {
     if (promises.count() < promises.needed()) {
-      return ", and " + need(promises);
+      return hasLearned() ? ", but already knows the value" : ", and " + need(promises);
     }
     return (promises.count() >= promises.quorum() ? ", a majority" : ", enough with its own")
         + (proposers.firstAccept(send) < 0 ? ", but sends no accept" : "");
@@ -255,9 +335,7 @@ final class PhaseCaptions {
 
   private String receivedPromises() {
     Tally promises = promises();
-    boolean namesVoters = promises.voters().stream().anyMatch(lane -> lane != action.lane());
-    String from = namesVoters ? " (" + names(promises.voters()) + ")" : "";
-    return sender + " has received " + count(promises) + from + verdict(promises);
+    return sender + " has " + count(promises) + verdict(promises);
   }
 
   private String promiseCount() {
@@ -267,7 +345,7 @@ final class PhaseCaptions {
   }
 
   /** Describes how a proposer begins phase 2. */
-  private String proposal(int accept) {
+  private String proposal(int accept, CaptionRoom room) {
     Tally promises = promises();
     Object value = run.matter().value(accept);
     List<Object> ownValues = proposers.ownValues(accept);
@@ -279,29 +357,32 @@ final class PhaseCaptions {
       return "%s proposes %s, although a promise reports %s from ballot %d"
           .formatted(sender, label(value), label(ignored.va()), ignored.na());
     } else if (ownValues.isEmpty() || ownValues.contains(value)) {
-      return (hasTimedOut(accept)
-              ? "at %s, %s begins phase 2; ".formatted(time(accept), sender)
-              : "")
-          + promiseCount();
+      return room.withDetail(
+          promiseCount(), List.of(hasTimedOut(accept) ? ", and now begins phase 2" : ""));
     }
-    String change =
-        "%s instead of %s for ballot %d"
-            .formatted(
-                label(value),
-                ownValues.size() > 1 || run.hasClients()
-                    ? "its own value"
-                    : label(ownValues.getFirst()),
-                ballot);
+    String instead =
+        " instead of "
+            + (ownValues.size() > 1 || run.hasClients()
+                ? "its own value"
+                : label(ownValues.getFirst()));
     return proposers
         .source(accept)
-        .map(promise ->
-            "%s adopts %s, because %s accepted it in ballot %d"
-                .formatted(
-                    sender,
-                    change,
-                    names(proposers.reporters(accept)),
-                    proposers.report(promise).na()))
-        .orElseGet(() -> sender + " proposes " + change + ownAcceptanceSuffix(accept));
+        .map(promise -> {
+          String adoption = sender + " adopts " + label(value);
+          String reason =
+              ", because %s accepted it in ballot %d"
+                  .formatted(names(proposers.reporters(accept)), proposers.report(promise).na());
+          return room.firstFitting(
+              adoption + instead + reason,
+              adoption + reason,
+              adoption + " from ballot " + proposers.report(promise).na());
+        })
+        .orElseGet(() -> {
+          String proposal = sender + " proposes " + label(value);
+          String reason = ownAcceptanceSuffix(accept);
+          return room.firstFitting(
+              reason.isEmpty() ? proposal + instead : proposal + reason, proposal);
+        });
   }
 
   /** A proposer may read its own acceptor without a message. */
@@ -311,7 +392,7 @@ final class PhaseCaptions {
         .filter(vote -> vote.ballot() < ballot && votes.castAt(vote) < accept)
         .max(Comparator.comparingInt(Vote::ballot))
         .filter(vote -> Objects.equals(vote.value(), run.matter().value(accept)))
-        .map(vote -> "; it accepted that value itself in ballot " + vote.ballot())
+        .map(vote -> ", which it accepted in ballot " + vote.ballot())
         .orElse("");
   }
 
@@ -361,13 +442,9 @@ final class PhaseCaptions {
         .anyMatch(reply -> reply.id() < drop);
   }
 
-  private String overtaking(Claim claim, List<Integer> voters) {
-    Set<Integer> ballots = claim.votes().stream().map(Vote::ballot).collect(Collectors.toSet());
-    return "by now %s %s at %s"
-        .formatted(
-            namesOrAll(voters),
-            voters.size() == 1 ? "is" : "are",
-            ballots.size() == 1 ? "ballot " + ballots.iterator().next() : "higher ballots");
+  private static String overtaking(Claim claim) {
+    int highest = claim.votes().stream().mapToInt(Vote::ballot).max().orElseThrow();
+    return "ballot " + highest + " has overtaken it";
   }
 
   private String names(List<Integer> lanes) {

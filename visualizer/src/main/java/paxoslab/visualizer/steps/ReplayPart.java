@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Phase;
@@ -17,11 +16,14 @@ import paxoslab.visualizer.playback.selection.Round;
  * A part of a replay that runs in time order: one Paxos instance, or else the whole run.
  *
  * @param instance the Paxos instance that it follows, or -1
- * @param drawn its messages, and the symbols that belong to no step
+ * @param messages its messages, including those of no step
  * @param omitted the {@link Repetitions} that it only counts, by the index of their first event
  */
 record ReplayPart(
-    int instance, List<ActionGroup> steps, Layer drawn, NavigableMap<Integer, Attempt> omitted) {
+    int instance,
+    List<ActionGroup> steps,
+    List<Arrow> messages,
+    NavigableMap<Integer, Attempt> omitted) {
   /** The parts of a whole run; at least one. */
   static List<ReplayPart> allOf(Timeline run) {
     if (GroupLanes.areUsed(run)) {
@@ -29,7 +31,7 @@ record ReplayPart(
     }
     List<Arrow> arrows = run.arrows();
     List<Action> nodeActions = NodeActions.find(run);
-    LogActions log = new LogActions(run);
+
     if (run.isPaxos() && run.hasClients()) {
       // A store and its Paxos have separate replays.
       arrows =
@@ -39,7 +41,7 @@ record ReplayPart(
       if (run.isPaxosAlone()) {
         nodeActions.removeIf(action -> run.isClient(action.lane()));
       } else {
-        nodeActions = log.replacePaxos(nodeActions);
+        nodeActions = new LogActions(run).replacePaxos(nodeActions);
       }
     }
     List<Round> rounds = Round.group(arrows, run);
@@ -60,10 +62,7 @@ record ReplayPart(
               run, List.copyOf(part.rounds().values()), List.copyOf(part.actions().values()));
       parts.add(
           new ReplayPart(
-              part.instance(),
-              ActionGroup.join(messages.actions(), run),
-              new Layer(messages.drawn(), log.silentPoints),
-              omitted));
+              part.instance(), ActionGroup.join(messages.actions(), run), messages.all(), omitted));
     }
     return parts;
   }
@@ -83,17 +82,14 @@ record ReplayPart(
     List<Arrow> messages = rounds.stream().flatMap(round -> round.messages().stream()).toList();
 
     return new ReplayPart(
-        part.instance(),
-        ActionGroup.join(phases.actions(), run),
-        new Layer(messages, List.of()),
-        omitted);
+        part.instance(), ActionGroup.join(phases.actions(), run), messages, omitted);
   }
 
   /** A part with only the messages of the given steps. */
   static ReplayPart ofSteps(List<ActionGroup> steps) {
     List<Arrow> arrows =
         steps.stream().flatMap(step -> step.layer().arrows().stream()).distinct().toList();
-    return new ReplayPart(/* instance= */ -1, steps, new Layer(arrows, List.of()), new TreeMap<>());
+    return new ReplayPart(/* instance= */ -1, steps, arrows, new TreeMap<>());
   }
 
   /** The event of the step before the given one, which counts from 0; -1 if there is none. */

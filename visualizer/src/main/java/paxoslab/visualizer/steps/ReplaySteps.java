@@ -136,12 +136,23 @@ final class ReplaySteps implements Steps {
       Content.Replay page = page(number, group.index(), group.layer(), group.subjectInstance(run));
       int previous = index(Math.max(0, number - 1));
       previous = parts.containsKey(number) && previous <= group.index() ? -1 : previous;
-      String caption = new StepCaptions(run).caption(group, previous, page);
-      String ending = number == size() - 1 ? ". The run has no violation." : "";
-      return step(group.index(), Slide.of(caption + ending), page, group.claims());
+      boolean isLast = number == size() - 1;
+      String ending = isLast ? ". No violation." : "";
+      String caption =
+          new StepCaptions(run).caption(group, previous, page, CaptionRoom.LINE.without(ending));
+      return step(
+          group.index(),
+          Slide.of(
+              isLast
+                  ? CaptionRoom.LINE.firstFitting(
+                      caption + ". The run has no violation.", caption + ending)
+                  : caption),
+          page,
+          group.claims());
     }
     Content.Reveal diagram = story.diagram(story.lastRevealed(position), group.layer());
-    String caption = new StepCaptions(run).caption(group, index(number - 1), diagram);
+    String caption =
+        new StepCaptions(run).caption(group, index(number - 1), diagram, CaptionRoom.LINE);
     // The verdict lists the whole proof. Here, that would leave the lanes half of the slide.
     List<ProofPoint> evidence =
         groups.subList(0, position + 1).reversed().stream()

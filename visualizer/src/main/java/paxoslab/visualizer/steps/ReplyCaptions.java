@@ -6,12 +6,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import paxoslab.trace.Header;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
-import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Phase;
@@ -23,9 +23,6 @@ import paxoslab.visualizer.playback.ballots.Tally;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.VoteTally;
 import paxoslab.visualizer.playback.state.Operations;
-import paxoslab.visualizer.playback.state.Roles;
-import paxoslab.visualizer.playback.state.ServerTable;
-import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.wire.Brief;
 import paxoslab.wire.Messages;
 
@@ -34,45 +31,70 @@ import paxoslab.wire.Messages;
  * that p0 and p1 promised ballot 5: a majority".
  */
 record ReplyCaptions(Timeline run) {
-  /** The text before and after a list of nodes. Nodes with equal clauses are listed together. */
-  private record Clause(String before, String after, boolean namesServers) {
-    Clause(String before, String after) {
-      this(before, after, /* namesServers= */ false);
-    }
-  }
-
   /**
    * Describes an action's replies as they arrive or are lost, because their senders may have
-   * crashed since.
+   * crashed since. Of several fates, it tells the first that is heard, or a rejection.
+   *
+   * @param tally the suffix that counts a candidate's votes, if any
    */
-  String describeArrivals(Action action) {
-    Map<Clause, List<Integer>> clauses = new LinkedHashMap<>();
-    List<String> parts = new ArrayList<>();
-    boolean hasVotes = false;
-    for (Arrow arrow : action.layer().arrows()) {
-      boolean isVote = arrow.isHeard() && Messages.isYes(run.carries(arrow.start()));
-      if (isVote && !hasVotes) {
-        parts.add(0, describeVotes(arrow, action.index()));
-        hasVotes = true;
-      }
-      if (arrow.kind() == Arrow.Kind.REPLY && run.event(arrow.end()) instanceof TraceEvent.Drop) {
-        String dropped = describeDropped(arrow);
-        parts.add(parts.contains(dropped) ? "so is a duplicate" : dropped);
-      } else if (!isVote) {
-        clauses
-            .computeIfAbsent(clause(arrow), _ -> new ArrayList<>())
-            .add(arrow.kind() == Arrow.Kind.REPLY ? arrow.from() : arrow.to());
-      }
+  String describeArrivals(Action action, String tally, CaptionRoom room) {
+    Map<List<Object>, List<Arrow>> byFate = new LinkedHashMap<>();
+    action.layer().arrows().stream()
+        .sorted(
+            Comparator.comparing(Arrow::loopback)
+                .thenComparing(arrow -> !arrow.isHeard())
+                .thenComparing(arrow -> !arrow.rejected()))
+        .forEach(arrow -> byFate.computeIfAbsent(fate(arrow), _ -> new ArrayList<>()).add(arrow));
+    List<Arrow> alike = byFate.values().iterator().next();
+    Arrow first = alike.getFirst();
+    if (first.kind() == Arrow.Kind.REQUEST) {
+      return describeDroppedRequests(alike);
+    } else if (!first.isHeard()) {
+      return describeDroppedReplies(alike);
+    } else if (Messages.isYes(run.carries(first.start()))) {
+      return describeVotes(first, action.index());
     }
-    Arrow first = action.firstArrow();
-    clauses.forEach((clause, lanes) ->
-        parts.add(
-            clause.before
-                + (clause.namesServers
-                    ? StepCaptions.listNames(lanes, run)
-                    : listNames(lanes, first, run))
-                + clause.after));
-    return String.join("; ", parts);
+    String senders = listNames(alike.stream().map(Arrow::from).toList(), first, run);
+    String receiver = receiverName(first, run);
+    if (first.rejected()) {
+      String rejection =
+          "%s rejected %s's %s".formatted(senders, receiver, requestName(first, first.end()));
+      return room.withDetail(rejection, List.of(reasonSuffix(alike), tally, delaySuffix(first)));
+    } else if (first.loopback()) {
+      return "%s gets its own %s".formatted(receiver, quotedLabel(first, run));
+    } else if (MessageLabel.of(first, run).kind() == MessageLabel.Kind.RETRY) {
+      return "%s tells %s to retry its %s"
+          .formatted(senders, receiver, requestName(first, first.end()));
+    }
+    String fact = "%s gets %s from %s".formatted(receiver, quotedLabel(first, run), senders);
+    String request =
+        " for its " + (isOvertaken(first) ? "earlier " : "") + requestName(first, first.end());
+    // A vote names its request, and so does the answer to a poll.
+    boolean namesRequest =
+        isOvertaken(first)
+            || (!GroupLanes.areUsed(run) && tally.isEmpty())
+            || run.isClient(first.to());
+    String named = namesRequest ? request : "";
+    return room.withDetail(
+        fact, List.of(tally, named + delaySuffix(first), named, delaySuffix(first)));
+  }
+
+  /** What messages must share to be told together. */
+  private List<Object> fate(Arrow message) {
+    if (message.loopback()) {
+      return List.of();
+    } else if (!message.isHeard()) {
+      return List.of(message.kind(), ((TraceEvent.Drop) run.event(message.end())).why());
+    }
+    return message.rejected()
+        ? List.of(new RejectionReasons(run).of(message, /* isSingle= */ true))
+        : List.of(Messages.isYes(run.carries(message.start())) ? true : quotedLabel(message, run));
+  }
+
+  private String reasonSuffix(List<Arrow> rejections) {
+    Arrow first = rejections.getFirst();
+    boolean isSingle = rejections.stream().allMatch(reply -> reply.from() == first.from());
+    return new RejectionReasons(run).of(first, isSingle).map(": "::concat).orElse("");
   }
 
   /**
@@ -85,14 +107,16 @@ record ReplyCaptions(Timeline run) {
         || outcome.kind() == Action.Kind.FAULT
         // Taking the reply to one request for that to another may be the bug.
         || (run.trace().failure().isPresent()
-            && heard.stream()
-                .anyMatch(reply -> !run.isClient(reply.to()) && !requestSuffix(reply).isEmpty()))
+            && heard.stream().anyMatch(reply -> !run.isClient(reply.to()) && isOvertaken(reply)))
         || heard.stream()
             .anyMatch(reply -> reply.rejected() || Messages.isYes(run.carries(reply.start())))
         || heard.stream().map(reply -> quotedLabel(reply, run)).distinct().count() > 1) {
       return Optional.empty();
     }
     Arrow first = heard.getFirst();
+    if (heard.stream().allMatch(Arrow::loopback)) {
+      return Optional.of("With its own " + quotedLabel(first, run));
+    }
     String senders = listNames(heard.stream().map(Arrow::from).toList(), first, run);
     // A reply that completes an operation isn't quoted, because the result follows.
     return Optional.of(
@@ -101,174 +125,130 @@ record ReplyCaptions(Timeline run) {
             : "With " + quotedLabel(first, run) + " from " + senders);
   }
 
-  /**
-   * Adds what {@link #asCause} leaves out: the messages that are lost, and a lone reply's delay.
-   */
-  String lossesSuffix(Action replies) {
-    List<Arrow> arrows = replies.layer().arrows();
-    List<Arrow> lost = arrows.stream().filter(arrow -> !arrow.isHeard()).toList();
-    if (lost.isEmpty()) {
-      return arrows.size() == 1 ? delaySuffix(arrows.getFirst()) : "";
-    }
-    return "; "
-        + describeArrivals(
-            new Action(
-                replies.kind(), replies.index(), replies.lane(), new Layer(lost, List.of())));
+  private String describeDroppedRequests(List<Arrow> requests) {
+    Arrow first = requests.getFirst();
+    List<Integer> receivers = requests.stream().map(Arrow::to).toList();
+    String request =
+        (first.copy() ? "a duplicate of " : "")
+            + senderName(first, run)
+            + "'s "
+            + operationName(first, first.end()).orElseGet(() -> briefLabel(first, run));
+    return first.isLost()
+        ? "%s to %s %s"
+            .formatted(request, listNames(receivers, first, run), describeLoss(first, run))
+        // The other servers of its group may be up.
+        : "%s doesn't arrive, because %s %s down"
+            .formatted(
+                request,
+                StepCaptions.listNames(receivers, run),
+                Set.copyOf(receivers).size() == 1 ? "is" : "are");
   }
 
-  private String describeDropped(Arrow reply) {
-    String fate =
-        switch (PhaseClaims.whyDropped(reply.end(), run)) {
-          case LOSS, PARTITION -> describeLoss(reply, run);
-          case LATE ->
-              "is too late: " + receiverName(reply, run) + " no longer waits for this reply";
-          case DEAD ->
-              "is lost, because "
-                  + receiverName(reply, run)
-                  + (run.faultsAfter(reply.end()).isDown(reply.to())
-                      ? " has crashed"
-                      : " has restarted");
-        };
-    String asked = numbered(request(reply), reply.end()).map(name -> "'s " + name).orElse("");
-    // A reply would otherwise seem to have the operation's result.
-    String content =
-        MessageLabel.of(reply, run).kind() == MessageLabel.Kind.RETRY
-            ? " " + quotedLabel(reply, run)
-            : "";
-    return "%s's reply%s to %s%s %s"
-        .formatted(senderName(reply, run), content, receiverName(reply, run), asked, fate);
+  private String describeDroppedReplies(List<Arrow> replies) {
+    Arrow first = replies.getFirst();
+    String receiver = receiverName(first, run);
+    List<Integer> senders = replies.stream().map(Arrow::from).distinct().toList();
+    boolean isSingle = senders.size() == 1;
+    String subject =
+        isSingle
+            ? senderName(first, run) + "'s reply"
+            : "the replies from " + listNames(senders, first, run);
+    String verb = isSingle ? "is" : "are";
+    String addressee =
+        receiver
+            + operationName(StepCauses.requestOf(first, run), first.end())
+                .map("'s "::concat)
+                .orElse("");
+    return switch (PhaseClaims.whyDropped(first.end(), run)) {
+      case LOSS, PARTITION ->
+          "%s to %s %s"
+              .formatted(subject, addressee, isSingle ? describeLoss(first, run) : "are lost");
+      case LATE ->
+          "%s %s too late: %s no longer waits for %s"
+              .formatted(subject, verb, receiver, isSingle ? "it" : "them");
+      case DEAD ->
+          "%s %s lost, because %s has %s"
+              .formatted(
+                  subject,
+                  verb,
+                  receiver,
+                  run.faultsAfter(first.end()).isDown(first.to()) ? "crashed" : "restarted");
+    };
   }
 
   static String describeLoss(Arrow message, Timeline run) {
     boolean isByChance = ((TraceEvent.Drop) run.event(message.end())).why() == TraceEvent.Why.LOSS;
-    return isByChance ? "is lost" : "is lost to the cut";
+    return isByChance ? "is lost" : "is lost in the partition";
   }
 
-  /** Names a client's request at an event, because several retries may be in flight at once. */
-  Optional<String> numbered(Arrow request, int now) {
+  /** Names the operation of a client's request, which may have completed before an event. */
+  Optional<String> operationName(Arrow request, int now) {
     return Operations.of(run)
         .at(request.start())
         .filter(operation -> operation.client() == request.from())
         .map(operation ->
-            (!operation.isPending() && operation.result() < now
-                    ? "earlier, completed " + operation.text(Wording.LABEL_VALUE)
-                    : operation.op())
-                + " (attempt %d)".formatted(requestNumber(request, operation)));
+            (!operation.isPending() && operation.result() < now ? "completed " : "")
+                + operation.text(Wording.LABEL_VALUE));
   }
 
-  /** Counts a client's requests for an operation, up to this one. A broadcast counts once. */
-  long requestNumber(Arrow request, TimelineOperation operation) {
-    return Operations.of(run).messages(operation).stream()
-        .filter(sent ->
-            sent.from() == request.from() && !sent.copy() && sent.start() <= request.start())
-        .map(sent -> run.time(sent.start()))
-        .distinct()
-        .count();
+  private String requestName(Arrow reply, int now) {
+    Arrow request = StepCauses.requestOf(reply, run);
+    return operationName(request, now).orElseGet(() -> briefLabel(request, run));
   }
 
-  private Clause clause(Arrow arrow) {
-    String message = quotedLabel(arrow, run);
-    if (arrow.kind() == Arrow.Kind.REQUEST) {
-      String request =
-          (arrow.copy() ? "a duplicate of " : "") + senderName(arrow, run) + "'s " + message;
-      request +=
-          Operations.of(run)
-              .at(arrow.start())
-              .filter(operation -> operation.client() == arrow.from())
-              .map(operation -> " (attempt %d)".formatted(requestNumber(arrow, operation)))
-              .orElse("");
-      return arrow.isLost()
-          ? new Clause(request + " to ", " " + describeLoss(arrow, run))
-          // The other servers of its group may be up.
-          : new Clause(request + " finds ", " down", /* namesServers= */ true);
-    }
-    String requester = receiverName(arrow, run);
-    if (arrow.rejected() && arrow.phase() != Phase.OTHER) {
-      return new Clause(
-          requester + " hears that ",
-          " rejected its " + quotedLabel(request(arrow), run) + delaySuffix(arrow));
-    }
-    return new Clause(
-        requester + " gets " + message + " from ",
-        requestSuffix(arrow) + leaderSuffix(arrow) + delaySuffix(arrow));
-  }
-
-  /** A client's rejection makes sense only beside who leads. A service has other reasons too. */
-  private String leaderSuffix(Arrow reply) {
-    if (!reply.rejected()
-        || !run.isClient(reply.to())
-        || run.baseLab().isPresent()
-        || run.peerLanes().stream().anyMatch(lane -> run.isScripted(reply.end(), lane))) {
-      return "";
-    }
-    Roles roles = Roles.of(run);
-    List<Integer> leaders =
-        run.peerLanes().stream().filter(lane -> roles.at(reply.end(), lane).leads()).toList();
-    if (leaders.contains(reply.from()) || roles.at(reply.start(), reply.from()).leads()) {
-      return "";
-    }
-    return leaders.stream()
-        .max(Comparator.comparingInt(lane -> roles.at(reply.end(), lane).epoch()))
-        .map(lane -> ", while " + roles.at(reply.end(), lane).describe(run.laneName(lane)))
-        .orElse(ServerTable.of(run).hasElections() ? ", while there is no leader" : "");
-  }
-
-  /** Names a reply's request if another has followed it, which the reply would seem to answer. */
-  private String requestSuffix(Arrow reply) {
-    Arrow request = request(reply);
-    if (run.isPaxos()) {
-      return numbered(request, reply.end()).map(name -> " for its " + name).orElse("");
-    }
-    for (int index = request.start() + 1; index < reply.end(); index++) {
-      if (run.event(index) instanceof TraceEvent.Send later
-          && later.from() == request.from()
-          && later.to() == request.to()) {
-        return " for its earlier " + quotedLabel(request, run);
-      }
-    }
-    return "";
+  /**
+   * True if another request has followed a server's, so that the reply would seem to answer that.
+   */
+  private boolean isOvertaken(Arrow reply) {
+    return !run.isClient(reply.to())
+        && IntStream.range(run.matter().requestIndex(reply.start()) + 1, reply.end())
+            .anyMatch(index ->
+                run.event(index) instanceof TraceEvent.Send later
+                    && later.from() == reply.to()
+                    && later.to() == reply.from());
   }
 
   /** Returns a suffix that says how long a late message took. It is empty for other messages. */
   String delaySuffix(Arrow arrow) {
     long micros = run.time(arrow.end()) - run.time(arrow.start());
-    String request = arrow.copy() ? "duplicated request" : "request";
     return micros < MessageActions.LATE_MICROS
         ? ""
-        : "; the %s took %s to arrive"
+        : "; the %s took %s"
             .formatted(
-                arrow.kind() == Arrow.Kind.REPLY ? "reply" : request,
+                arrow.kind() == Arrow.Kind.REPLY ? "reply" : "request",
                 VirtualTime.formatPrecise(micros));
   }
 
   /** Describes the sending of a reply, as a predicate that follows the sender's name. */
-  String describeSend(Action action) {
+  String describeSend(Action action, CaptionRoom line) {
     Arrow reply = action.firstArrow();
-    String requester = reply.loopback() ? "its own" : receiverName(reply, run) + "'s";
-    String loss = reply.isLost() && reply.end() <= action.index() ? ", but the reply is lost" : "";
-    MessageLabel asked = MessageLabel.of(request(reply), run);
+    CaptionRoom room = line.without(senderName(reply, run) + " ");
     String request =
-        numbered(request(reply), action.index())
-            .filter(_ -> run.isPaxos())
-            .orElse(
-                reply.phase() == Phase.ACCEPT ? asked.name() : quotedLabel(request(reply), run));
-    return "responds to %s %s with %s%s"
-        .formatted(
-            requester,
-            request,
-            reply.phase() == Phase.OTHER
-                ? quotedLabel(reply, run)
-                : "‘" + MessageLabel.of(reply, run).text() + "’",
-            loss);
-  }
-
-  private Arrow request(Arrow reply) {
-    return run.arrows().leaving(run.matter().requestIndex(reply.start())).findFirst().orElseThrow();
+        (reply.loopback() ? "its own " : receiverName(reply, run) + "'s ")
+            + (reply.phase() == Phase.ACCEPT
+                ? MessageLabel.of(StepCauses.requestOf(reply, run), run).name()
+                : requestName(reply, action.index()));
+    String loss = reply.isLost() && reply.end() <= action.index() ? ", but the reply is lost" : "";
+    if (reply.rejected() && reply.phase() == Phase.OTHER) {
+      return room.withDetail("rejects " + request, List.of(loss, reasonSuffix(List.of(reply))));
+    }
+    String content =
+        reply.phase() == Phase.OTHER
+            ? quotedLabel(reply, run)
+            : quoted(MessageLabel.of(reply, run).text());
+    // The step in which a client's operation returns has the result, unless that is the bug.
+    boolean isResult =
+        run.isClient(reply.to())
+            && run.trace().failure().isEmpty()
+            && MessageLabel.of(reply, run).kind() != MessageLabel.Kind.RETRY;
+    String fact = "answers " + request;
+    return room.withDetail(
+        isResult ? fact : room.firstFitting(fact + " with " + content, fact), List.of(loss));
   }
 
   /** Describes the promises or acceptances that a proposer has at an event, including its own. */
   private String describeVotes(Arrow reply, int index) {
-    Arrow request = request(reply);
+    Arrow request = StepCauses.requestOf(reply, run);
     MessageLabel requestLabel = MessageLabel.of(request, run);
     List<Arrow> votes =
         ReplyCounts.positiveReplies((TraceEvent.Send) run.event(request.start()), index, run);
@@ -320,8 +300,20 @@ record ReplyCaptions(Timeline run) {
             ? label.name() + " with " + Brief.asValue(label.value())
             : MessageLabel.captionText(arrow, run);
     return arrow.phase() == Phase.OTHER && label.kind() != MessageLabel.Kind.VALUE
-        ? "‘" + text + "’"
+        ? quoted(text)
         : text;
+  }
+
+  /** The same without details, for a message that a sentence only refers to. */
+  static String briefLabel(Arrow arrow, Timeline run) {
+    return arrow.phase() == Phase.OTHER
+        ? quoted(MessageLabel.of(arrow, run).brief())
+        : quotedLabel(arrow, run);
+  }
+
+  /** A label with a string in it gets no second pair of quotes. */
+  private static String quoted(String label) {
+    return label.contains("\"") ? label : "‘" + label + "’";
   }
 
   static String senderName(Arrow message, Timeline run) {
@@ -340,7 +332,11 @@ record ReplyCaptions(Timeline run) {
     Stream<String> names =
         nodes.stream()
             .sorted()
-            .map(node -> run.group(node).map(Header.Group::name).orElse(run.laneName(node)));
+            .map(node ->
+                run.group(node)
+                    .map(group ->
+                        GroupLanes.kindOf(group, run).map("the "::concat).orElse(group.name()))
+                    .orElse(run.laneName(node)));
     return Phrases.joinWithAnd(names.distinct().toList());
   }
 }

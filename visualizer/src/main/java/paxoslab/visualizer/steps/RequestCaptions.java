@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
@@ -19,6 +18,9 @@ import paxoslab.visualizer.playback.state.TimelineOperation;
 
 /** Describes the requests that a node sends in one step of a replay, and their losses. */
 record RequestCaptions(Timeline run) {
+  /** The number of events within which an equal request counts as a resend. */
+  private static final int MAX_RESEND_DISTANCE = 1_000;
+
   /** The predicate of the sender, such as {@code sends prepare 3 to all}. */
   String describe(List<Arrow> requests, ActionGroup step) {
     Arrow first = requests.getFirst();
@@ -26,36 +28,51 @@ record RequestCaptions(Timeline run) {
     TimelineOperation operation = Operations.of(run).at(first.start()).orElse(null);
     if (operation != null && operation.client() == first.from()) {
       String text = operation.text(Wording.LABEL_VALUE);
-      long number = new ReplyCaptions(run).requestNumber(first, operation);
-      // The log's cells have this number.
-      Optional<String> id =
-          Operations.of(run)
-              .sentAt(first.start())
-              .filter(_ -> run.isPaxos())
-              .map(sent -> "op " + sent.id().opId());
-      if (number > 1) {
+
+      if (isRetry(first, operation)) {
         int trigger = Origins.trigger(run, first.start());
         boolean timesOut = trigger >= 0 && run.event(trigger) instanceof TraceEvent.Timeout;
-        return (timesOut ? "times out and " : "")
-            + "retries %s at %s (%sattempt %d)"
-                .formatted(text, receivers, id.map(op -> op + ", ").orElse(""), number);
+        return (timesOut ? "times out and " : "") + "retries %s at %s".formatted(text, receivers);
       }
       boolean stepBeginsWithCall = operation.call() == step.actions().getFirst().index();
-      return "sends %s to %s%s"
-          .formatted(
-              stepBeginsWithCall ? "it" : text, receivers, id.map(op -> " as " + op).orElse(""));
+      return "sends %s to %s".formatted(stepBeginsWithCall ? "it" : text, receivers);
     }
     Optional<String> shards = movedShards(first);
     if (shards.isPresent()) {
-      return "sends %s to %s".formatted(shards.get(), receivers);
+      return "%s %s to %s".formatted(verb(first, run), shards.get(), receivers);
     }
     int trigger = Origins.trigger(run, first.start());
     boolean beginsElection = trigger >= 0 && ServerTable.ofReplication(run).beginsElection(trigger);
-    return "%ssends %s to %s"
+    return "%s%s %s to %s"
         .formatted(
             beginsElection ? "times out and " : "",
+            verb(first, run),
             ReplyCaptions.quotedLabel(first, run),
             receivers);
+  }
+
+  private boolean isRetry(Arrow request, TimelineOperation operation) {
+    return Operations.of(run).messages(operation).stream()
+        .anyMatch(sent ->
+            sent.from() == request.from() && run.time(sent.start()) < run.time(request.start()));
+  }
+
+  /** "resends" if the receiver has lately been sent the same, and otherwise "sends". */
+  static String verb(Arrow request, Timeline run) {
+    MessageLabel label = MessageLabel.of(request, run);
+    int first =
+        label.kind() == MessageLabel.Kind.HEARTBEAT
+            ? request.start()
+            : request.start() - MAX_RESEND_DISTANCE;
+    boolean isResend =
+        IntStream.range(Math.max(0, first), request.start())
+            .anyMatch(index ->
+                run.event(index) instanceof TraceEvent.Send earlier
+                    && earlier.from() == request.from()
+                    && earlier.to() == request.to()
+                    && earlier.msg().equals(run.carries(request.start())));
+
+    return isResend ? "resends" : "sends";
   }
 
   /** A handover's own label would name both groups a second time. */
@@ -80,43 +97,28 @@ record RequestCaptions(Timeline run) {
             .allMatch(lane -> lane == first.from() || receivers.contains(lane))) {
       return run.isClient(first.from()) ? "all servers" : "all";
     }
-    return (receivers.equals(List.of(first.from()))
-            ? "itself"
-            : ReplyCaptions.listNames(receivers, first, run))
-        + (otherRequests(requests).isEmpty() ? "" : ", among others");
-  }
-
-  /** The rest of a broadcast, whose arrows this step doesn't show. */
-  private List<Arrow> otherRequests(List<Arrow> shown) {
-    Arrow request = shown.getFirst();
-    return IntStream.rangeClosed(run.firstOfStep(request.start()), run.lastOfStep(request.start()))
-        .boxed()
-        .flatMap(run.arrows()::leaving)
-        .filter(other ->
-            !other.loopback() && shown.stream().noneMatch(drawn -> drawn.to() == other.to()))
-        .filter(other -> MessageLabel.of(other, run).equals(MessageLabel.of(request, run)))
-        .toList();
+    return receivers.equals(List.of(first.from()))
+        ? "itself"
+        : ReplyCaptions.listNames(receivers, first, run);
   }
 
   /** Names the receivers of the requests that are lost by the end of the action. */
   String lossSuffix(Action action) {
-    List<Arrow> requests = action.layer().arrows();
-    List<Arrow> others = otherRequests(requests);
-    List<Integer> lostReceivers =
-        Stream.concat(
-                requests.stream().filter(request -> request.end() <= action.index()),
-                others.stream().filter(request -> request.end() <= run.lastOfStep(request.start())))
-            .filter(Arrow::isLost)
-            .map(Arrow::to)
+    List<Arrow> requests =
+        action.layer().arrows().stream().filter(request -> !request.loopback()).toList();
+    List<Arrow> lost =
+        requests.stream()
+            .filter(request -> request.isLost() && request.end() <= action.index())
             .toList();
-    if (lostReceivers.isEmpty()) {
+    if (lost.isEmpty()) {
       return "";
-    } else if (requests.size() == 1 && others.isEmpty()) {
-      return "; the message " + ReplyCaptions.describeLoss(requests.getFirst(), run);
+    } else if (requests.size() == 1) {
+      return ", but it " + ReplyCaptions.describeLoss(lost.getFirst(), run);
+    } else if (lost.size() == requests.size()) {
+      return ", but it reaches nobody";
     }
-    return (lostReceivers.size() == 1
-            ? "; the message to %s is lost"
-            : "; the messages to %s are lost")
-        .formatted(ReplyCaptions.listNames(lostReceivers, requests.getFirst(), run));
+    return (lost.size() == 1 ? "; the one to %s is lost" : "; those to %s are lost")
+        .formatted(
+            ReplyCaptions.listNames(lost.stream().map(Arrow::to).toList(), lost.getFirst(), run));
   }
 }

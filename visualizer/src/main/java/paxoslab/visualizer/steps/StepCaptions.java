@@ -13,6 +13,7 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
@@ -33,13 +34,12 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.playback.state.ValueLabel;
 
 /**
- * Writes the caption of a replay's step, without a full stop. An example is {@code Instance 2: p0
- * proposes "x" and sends prepare 3 to all; the message to p2 is lost}.
+ * Writes the caption of a replay's step, without a full stop. An example is {@code s0 sends
+ * ‘heartbeat’ to all; the message to s2 is lost}.
  *
- * <p>Each {@link Action} of the step becomes a clause, and consecutive clauses with the same
- * subject are joined. A prefix names the Paxos instance, any long wait and any gap, and a suffix
- * mentions lost requests. {@link RequestCaptions}, {@link ReplyCaptions}, {@link PhaseCaptions} and
- * {@link ChangeCaptions} write the clauses.
+ * <p>It states the step's main {@link Action}, and a cause or a detail if its {@link CaptionRoom}
+ * allows. A prefix names the Paxos instance and any long wait. {@link RequestCaptions}, {@link
+ * ReplyCaptions}, {@link PhaseCaptions} and {@link ChangeCaptions} write the clauses.
  */
 record StepCaptions(Timeline run) {
   /** A caption mentions the virtual time since the previous step if it is at least this long. */
@@ -51,19 +51,21 @@ record StepCaptions(Timeline run) {
    * @param previousIndex the event at which the previous step ended; for the first step of a
    *     chapter -1, unless that goes back in time
    */
-  String caption(ActionGroup step, int previousIndex, Content.Stepwise diagram) {
+  String caption(ActionGroup step, int previousIndex, Content.Stepwise diagram, CaptionRoom line) {
+    Optional<String> instance = instancePrefix(step, diagram);
+    CaptionRoom room = line.without(instance.map(name -> name + ": ").orElse(""));
+    String evidence = evidenceSuffixes(step, diagram) + raceSuffix(step);
     boolean followsPrevious = previousIndex >= 0 && previousIndex <= step.index();
     String sentence =
         Wording.asHeadline(
-            joinClauses(step, diagram)
-                + outcomeSuffixes(step, diagram)
-                + raceSuffix(step)
-                + (followsPrevious ? "" : faultsSuffix(step)));
+            room.withDetail(
+                describe(step, diagram, room.without(evidence)) + evidence,
+                followsPrevious ? List.of() : List.of(faultsSuffix(step, diagram))));
+    Optional<String> wait =
+        waitPrefix(step, previousIndex).filter(time -> room.fits(time + ", " + sentence));
     String prefix =
-        Stream.of(instancePrefix(step, diagram), timePrefix(step, previousIndex))
-            .flatMap(Optional::stream)
-            .collect(Collectors.joining(", "));
-    return prefix.isEmpty() ? sentence : Wording.asHeadline(prefix) + ": " + sentence;
+        Stream.of(instance, wait).flatMap(Optional::stream).collect(Collectors.joining(", "));
+    return prefix.isEmpty() ? sentence : prefix + ": " + sentence;
   }
 
   private Optional<String> instancePrefix(ActionGroup step, Content.Stepwise diagram) {
@@ -76,57 +78,45 @@ record StepCaptions(Timeline run) {
     return isNamed ? Optional.of("Instance " + instance) : Optional.empty();
   }
 
-  /** Mentions a jump back in time, or a long wait since the previous step. */
-  private Optional<String> timePrefix(ActionGroup step, int previousIndex) {
-    if (previousIndex < 0) {
-      return Optional.empty();
-    }
-    long waitedMicros = run.time(step.index()) - run.time(previousIndex);
-    if (waitedMicros < 0) {
-      return Optional.of(
-          "back at " + VirtualTime.formatPrecise(run.time(step.actions().getFirst().firstEvent())));
-    } else if (waitedMicros < LONG_WAIT_MICROS) {
-      return Optional.empty();
-    }
+  /** Mentions a long wait since the previous step. */
+  private Optional<String> waitPrefix(ActionGroup step, int previousIndex) {
+    long waitedMicros = previousIndex < 0 ? 0 : run.time(step.index()) - run.time(previousIndex);
     // The votes of a phase, or changes of the network, may be spread over the whole wait.
     boolean isInstant = step.claims().isEmpty() && step.layer().points().size() < 2;
-    return Optional.of(
-        isInstant
-            ? VirtualTime.format(waitedMicros) + " later"
-            : "by " + VirtualTime.formatPrecise(run.time(step.index())));
+    return isInstant && waitedMicros >= LONG_WAIT_MICROS
+        ? Optional.of(VirtualTime.format(waitedMicros) + " later")
+        : Optional.empty();
   }
 
   /**
-   * Mentions what the step's actions lose: requests, an undecided instance, and a crash's state.
+   * Mentions what no diagram shows: an instance that stays undecided, and writes that are undone.
    */
-  private String outcomeSuffixes(ActionGroup step, Content.Stepwise diagram) {
-    int followed =
-        run.isPaxosAlone() && diagram instanceof Content.Replay ? diagram.instance() : -1;
+  private String evidenceSuffixes(ActionGroup step, Content.Stepwise diagram) {
     StringBuilder text = new StringBuilder();
     for (Action action : step.actions()) {
-      if (action.kind() == Action.Kind.REQUESTS) {
-        text.append(new RequestCaptions(run).lossSuffix(action));
-      }
       text.append(undecidedSuffix(action, diagram.instance()));
-      if (run.event(action.index()) instanceof TraceEvent.Kill) {
-        text.append(new FaultCaptions(run).crashSuffix(action, followed));
-      }
+      text.append(new FaultCaptions(run).undoneWritesSuffix(action, followedInstance(diagram)));
     }
     return text.toString();
   }
 
+  private int followedInstance(Content.Stepwise diagram) {
+    return run.isPaxosAlone() && diagram instanceof Content.Replay ? diagram.instance() : -1;
+  }
+
   /** Lists the faults in force, for a step that the reader doesn't reach from the one before it. */
-  private String faultsSuffix(ActionGroup step) {
+  private String faultsSuffix(ActionGroup step, Content.Stepwise diagram) {
     List<String> faults =
         new FaultCaptions(run).inForce(step.actions().getFirst().firstEvent() - 1);
-    // A crashed Paxos peer's lane says so.
-    boolean areOnLanes =
-        run.isPaxosAlone()
-            && faults.size()
-                == run.peerLanes().stream().filter(run.faultsAfter(step.index())::isDown).count();
+    // A crashed node's lane says so, and a page's status has the partition.
+    long crashes = run.peerLanes().stream().filter(run.faultsAfter(step.index())::isDown).count();
+    boolean areShown =
+        diagram instanceof Content.Replay
+            ? faults.size() == crashes + Cut.after(step.index(), run).size()
+            : run.isPaxosAlone() && faults.size() == crashes;
     boolean stepChangesFaults =
         step.actions().stream().anyMatch(action -> NodeActions.isFault(run.event(action.index())));
-    return faults.isEmpty() || areOnLanes || stepChangesFaults
+    return faults.isEmpty() || areShown || stepChangesFaults
         ? ""
         : " (" + String.join("; ", faults) + ")";
   }
@@ -175,34 +165,66 @@ record StepCaptions(Timeline run) {
     }
     return lanes.isEmpty()
         ? ""
-        : "; instance %d stayed undecided at %s".formatted(instance, listNames(lanes, run));
+        : "; instance %d stayed undecided %s"
+            .formatted(
+                instance,
+                lanes.size() == action.layer().points().size()
+                    ? "there"
+                    : "at " + listNames(lanes, run));
   }
 
-  /** If replies let their receiver act, the sentence is about that, and only begins with them. */
-  private String joinClauses(ActionGroup step, Content.Stepwise diagram) {
+  /** Describes all actions of a step if they fit, and otherwise the main one. */
+  private String describe(ActionGroup step, Content.Stepwise diagram, CaptionRoom room) {
     List<Action> actions = step.actions();
     Action first = actions.getFirst();
+    Action main =
+        actions.stream()
+            .filter(action -> action.kind() == Action.Kind.CHANGE)
+            .findFirst()
+            .orElse(first);
+    String fact = clause(main, step, diagram, room).text();
     if (first.kind() != Action.Kind.REPLIES || actions.size() == 1) {
-      return joinClauses(actions, step, diagram);
+      String all = joinClauses(actions, step, diagram, room);
+      return actions.size() == 1 || room.fits(all)
+          ? room.withDetail(all, details(step, diagram))
+          : fact;
+    } else if (main.kind() == Action.Kind.CHANGE
+        && (NodeActions.beginsToLead(main.index(), run)
+            || NodeActions.stepsDown(main.index(), run))) {
+      return fact; // It names its own cause.
     }
-    ReplyCaptions replies = new ReplyCaptions(run);
-    return replies
+    // If replies let their receiver act, the sentence is about that, and only begins with them.
+    Action outcome = main.equals(first) ? actions.get(1) : main;
+    String effect = clause(outcome, step, diagram, room).text();
+    return new ReplyCaptions(run)
         .asCause(first, step.last())
-        .map(cause ->
-            cause
-                + ", "
-                + joinClauses(actions.subList(1, actions.size()), step, diagram)
-                + replies.lossesSuffix(first))
-        .orElseGet(() -> joinClauses(actions, step, diagram));
+        .map(cause -> room.firstFitting(cause + ", " + effect, effect))
+        .orElseGet(() ->
+            room.firstFitting(joinClauses(List.of(first, outcome), step, diagram, room), fact));
   }
 
-  private String joinClauses(List<Action> actions, ActionGroup step, Content.Stepwise diagram) {
+  /** What a step's messages or crashes lose, and how late a request is. */
+  private List<String> details(ActionGroup step, Content.Stepwise diagram) {
+    Action last = step.last();
+    return switch (last.kind()) {
+      case REQUESTS -> List.of(new RequestCaptions(run).lossSuffix(last));
+      case ARRIVAL -> List.of(new ReplyCaptions(run).delaySuffix(last.firstArrow()));
+      case FAULT ->
+          List.of(
+              new FaultCaptions(run)
+                  .erasureSuffix(step.actions().getFirst(), followedInstance(diagram)));
+      case PHASE, INSTANCE, REPLIES, REPLY_SENT, CHANGE, EVENT -> List.of();
+    };
+  }
+
+  private String joinClauses(
+      List<Action> actions, ActionGroup step, Content.Stepwise diagram, CaptionRoom room) {
     StringBuilder text = new StringBuilder();
     String previousSubject = null;
     for (Action action : actions) {
-      Clause clause = clause(action, step, diagram);
+      Clause clause = clause(action, step, diagram, room);
       if (previousSubject != null && previousSubject.equals(clause.subject())) {
-        text.append(action.equals(step.last()) ? " and " : ", ").append(clause.rest());
+        text.append(action.equals(actions.getLast()) ? " and " : ", ").append(clause.rest());
       } else {
         text.append(text.isEmpty() ? "" : "; ").append(clause.text());
       }
@@ -211,33 +233,32 @@ record StepCaptions(Timeline run) {
     return text.toString();
   }
 
-  private Clause clause(Action action, ActionGroup step, Content.Stepwise diagram) {
+  private Clause clause(
+      Action action, ActionGroup step, Content.Stepwise diagram, CaptionRoom room) {
     return switch (action.kind()) {
-      case PHASE -> Clause.whole(new PhaseCaptions(run, action).caption());
-      case INSTANCE -> Clause.whole(new LogActions(run).describe(action, diagram));
+      case PHASE -> Clause.whole(new PhaseCaptions(run, action).caption(room));
+      case INSTANCE -> Clause.whole(new LogActions(run).describe(action, room));
       case REQUESTS ->
           new Clause(
               ReplyCaptions.senderName(action.firstArrow(), run),
               new RequestCaptions(run).describe(action.layer().arrows(), step));
-      case REPLIES -> Clause.whole(describeReplies(action, step));
+      case REPLIES ->
+          Clause.whole(
+              new ReplyCaptions(run).describeArrivals(action, tallySuffix(action, step), room));
       case REPLY_SENT ->
           new Clause(
               ReplyCaptions.senderName(action.firstArrow(), run),
-              new ReplyCaptions(run).describeSend(action));
+              new ReplyCaptions(run).describeSend(action, room));
       case ARRIVAL ->
           new Clause(
               ReplyCaptions.receiverName(action.firstArrow(), run),
               describeArrival(action.firstArrow()));
-
-      case CHANGE, FAULT -> new ChangeCaptions(run).clause(action);
+      case CHANGE, FAULT -> new ChangeCaptions(run).clause(action, room);
       case EVENT ->
           Clause.whole(
-              provedAtTimer(action.index(), step).orElseGet(() -> describeEvent(action.index())));
+              provedAtTimer(action.index(), step)
+                  .orElseGet(() -> describeEvent(action.index(), room)));
     };
-  }
-
-  private String describeReplies(Action action, ActionGroup step) {
-    return new ReplyCaptions(run).describeArrivals(action) + tallySuffix(action, step);
   }
 
   /** Counts the votes of a server that is still a candidate after the step. */
@@ -252,22 +273,17 @@ record StepCaptions(Timeline run) {
   }
 
   static String tallySuffix(int votes, int lane, Timeline run) {
-    return " (counting its own vote: " + VoteTally.describe(votes, lane, run) + ")";
+    return "; with its own vote: " + VoteTally.describe(votes, lane, run);
   }
 
   private String describeArrival(Arrow request) {
     String sender = ReplyCaptions.senderName(request, run);
-    ReplyCaptions replies = new ReplyCaptions(run);
     String message =
-        replies
-            .numbered(request, request.end())
-            .filter(_ -> run.isPaxos())
+        new ReplyCaptions(run)
+            .operationName(request, request.end())
             .map(name -> sender + "'s " + name)
-            .orElse(ReplyCaptions.quotedLabel(request, run) + " from " + sender);
-    return "gets "
-        + (request.copy() ? "a duplicate of " : "")
-        + message
-        + replies.delaySuffix(request);
+            .orElseGet(() -> ReplyCaptions.briefLabel(request, run) + " from " + sender);
+    return "gets " + (request.copy() ? "a duplicate of " : "") + message;
   }
 
   /** A timer says nothing by itself, but a proof says what its node did when it fired. */
@@ -279,7 +295,7 @@ record StepCaptions(Timeline run) {
   }
 
   /** Describes a single event. An event of a message is worded like the steps about messages. */
-  private String describeEvent(int index) {
+  private String describeEvent(int index, CaptionRoom room) {
     Optional<String> shardCaption =
         GroupLanes.areUsed(run)
             ? new ShardCaptions(run, ShardHistory.ofGroups(run)).at(index)
@@ -291,9 +307,11 @@ record StepCaptions(Timeline run) {
     String name = run.laneName(action.lane());
     boolean hasMessage = !action.layer().arrows().isEmpty();
     if (hasMessage && run.event(index) instanceof TraceEvent.Reply) {
-      return name + " " + new ReplyCaptions(run).describeSend(action);
+      return name + " " + new ReplyCaptions(run).describeSend(action, room);
     } else if (hasMessage && run.event(index) instanceof TraceEvent.Deliver) {
-      return name + " " + describeArrival(action.firstArrow());
+      return room.withDetail(
+          name + " " + describeArrival(action.firstArrow()),
+          List.of(new ReplyCaptions(run).delaySuffix(action.firstArrow())));
     } else if (hasMessage && run.event(index) instanceof TraceEvent.Timeout) {
       return "%s's %s to %s times out"
           .formatted(
@@ -303,6 +321,10 @@ record StepCaptions(Timeline run) {
     } else if (run.event(index) instanceof TraceEvent.Send) {
       // A drawn request would have its own action. Another arrow may leave from the same point.
       return new Captions(run).clause(index) + " (this message has no arrow)";
+    }
+    String change = action.lane() < 0 ? "" : ServerTable.of(run).actionLabel(index);
+    if (run.event(index) instanceof TraceEvent.Timer && !change.isEmpty()) {
+      return name + " times out: " + change;
     }
     return new Captions(run).clause(index);
   }

@@ -42,7 +42,7 @@ class ChapterLanesTest {
     assertThat(steps).hasSize(CLIENTS);
     for (int number = 0; number < CLIENTS; number++) {
       DiagramLayout layout = layOut(steps.get(number));
-      assertThat(layout.view().lanes()).hasSize(SERVERS + 4).contains(SERVERS + number);
+      assertThat(layout.view().lanes()).hasSize(SERVERS + 2).contains(SERVERS + number);
       assertThat(layout.view().isSharedRow(SERVERS + number)).isFalse();
       assertThat(layout.y(SERVERS - 1)).isEqualTo(first.y(SERVERS - 1));
     }
@@ -51,7 +51,7 @@ class ChapterLanesTest {
   @Test
   void theSharedRowSaysWhichOfItsClientsWait() {
     assertThat(LabPictureTest.texts(layOut(allClientsCall().get(4)).drawing()))
-        .contains("waiting: c0, c1, c2; idle: c6, c7, c8");
+        .contains("waiting: c0, c1, c2, c3; idle: c5, c6, c7, c8");
   }
 
   @Test
@@ -60,6 +60,6 @@ class ChapterLanesTest {
 
     assertThat(LabPictureTest.texts(layOut(allClientsCall().getFirst()).drawing()))
         .filteredOn(text -> text.matches("[sc]\\d|[A-Z]"))
-        .startsWith("s0", "A", "s1", "B", "s2", "C", "c0", "c1", "c2");
+        .containsExactly("s0", "A", "s1", "B", "s2", "C", "c0", /* in the legend: */ "A");
   }
 }

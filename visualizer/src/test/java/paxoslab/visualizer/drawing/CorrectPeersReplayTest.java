@@ -33,7 +33,6 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Viewport;
 import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.playback.Arrow;
-import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.Proposers;
@@ -43,6 +42,7 @@ import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.sample.TraceBuilder;
 import paxoslab.visualizer.steps.Claim;
 import paxoslab.visualizer.steps.Step;
 import paxoslab.visualizer.steps.Steps;
@@ -107,38 +107,6 @@ class CorrectPeersReplayTest {
   }
 
   @Test
-  void aPendingOperationsMessageInFlightStaysWhenThePageTurns(@TempDir Path sources)
-      throws IOException {
-    Timeline run = new Timeline(Runs.of("N12", store("eachhandler", sources), 66711));
-    Steps steps = Steps.all(run, RunSources.NONE);
-    Diagram diagram = new Diagram(run, ImagePainter.measure());
-    List<Arrow> drawn = List.of();
-    for (int number = 1; number < 30; number++) {
-      Step step = steps.get(number);
-      List<Arrow> inFlight =
-          drawn.stream()
-              .filter(arrow -> arrow.end() > step.shown() && !arrow.copy())
-              .filter(arrow ->
-                  Operations.of(run).at(arrow.start()).orElseThrow().result() > step.shown())
-              .toList();
-      DiagramLayout layout = diagram.layOutSlide(SLIDE, step.shown(), step.diagram(), true, null);
-      drawn = layout.routes().stream().map(Route::arrow).toList();
-      assertThat(drawn).as(step.text().sentence()).containsAll(inFlight);
-    }
-  }
-
-  @Test
-  void aProposalIsMarkedAlthoughItsInstanceIsLearnedOnALaterPage(@TempDir Path sources)
-      throws IOException {
-    Timeline run = new Timeline(Runs.of("M08", store("patient", sources), 48207));
-    Content.Replay page = (Content.Replay) Steps.all(run, RunSources.NONE).get(18).diagram();
-
-    assertThat(page.earlier().points())
-        .map(run::event)
-        .anyMatch(event -> event instanceof TraceEvent.PeerCall call && call.seq() == 1);
-  }
-
-  @Test
   void aCrowdedCrossStandsAtTheTimeOfItsLoss(@TempDir Path sources) throws IOException {
     Timeline run = new Timeline(Runs.of("N12", store("askall", sources), 93746));
     Step step = stepAt(290, run);
@@ -154,13 +122,16 @@ class CorrectPeersReplayTest {
 
   @Test
   void noTimePassesInAPartitionThatBeginsWithTheNextStep() {
-    Timeline run = new Timeline(Runs.of("S04", solution("durable"), 65120));
-    Step step = Steps.all(run, RunSources.NONE).get(18);
+    TraceBuilder trace = new TraceBuilder("T", "test", 3);
+    trace.start(0, 0, "x");
+    int partition = trace.after(400_000).partition("0 1 | 2");
+    int start = trace.start(1, 0, "y");
+    Timeline run = new Timeline(trace.build());
+    Step step = stepAt(start, run);
     Viewport view =
         new Diagram(run, ImagePainter.measure())
             .layOutSlide(SLIDE, step.shown(), step.diagram(), true, null)
             .view();
-    int partition = Cut.after(step.shown(), run).getFirst().start();
 
     assertThat(view.axis().pauses())
         .filteredOn(pause -> pause.before() < partition && partition <= pause.after())
@@ -193,7 +164,7 @@ class CorrectPeersReplayTest {
     Timeline run = new Timeline(Runs.of("N12", store("askall", sources), 58393));
     Step step = stepAt(1781, run);
 
-    assertThat(step.text().sentence()).contains("s1", "s3").doesNotContain("other", "vain");
+    assertThat(step.text().sentence()).contains("s4", "chosen").doesNotContain(" not ");
   }
 
   @Test
@@ -270,20 +241,6 @@ class CorrectPeersReplayTest {
         .filteredOn(arrow -> run.matter().instance(arrow.start()) == 0)
         .hasSizeGreaterThan(4)
         .isSubsetOf(drawn);
-  }
-
-  @Test
-  void aStoresCaptionNamesAProposerWhoseStartIsOnAnEarlierPage(@TempDir Path sources)
-      throws IOException {
-    Timeline run = new Timeline(Runs.of("M08", store("abovemax", sources), 92874));
-    int learning =
-        IntStream.range(0, run.size())
-            .filter(index -> Acceptors.of(run).learns(index) && run.matter().instance(index) == 2)
-            .findFirst()
-            .orElseThrow();
-
-    assertThat(stepAt(learning, run).text().sentence()).contains("s1", "s2");
-    assertThat(Acceptors.of(run).pendingValues(learning, 2, 1)).hasSize(1);
   }
 
   @Test

@@ -21,6 +21,7 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
@@ -56,7 +57,8 @@ class GroupLanesTest {
       for (Header.Group group : run.trace().header().groups()) {
         assertThat(group.nodes().stream().map(layout.view()::y).distinct()).hasSize(1);
         assertThat(layout.drawing().marks(Mark.Words.class))
-            .filteredOn(words -> words.text().equals(group.name()))
+            .filteredOn(
+                words -> words.text().equals(GroupLanes.kindOf(group, run).orElse(group.name())))
             .hasSize(layout.y(group.nodes().getFirst()).isPresent() ? 1 : 0);
       }
     }

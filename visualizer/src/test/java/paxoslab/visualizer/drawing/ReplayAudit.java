@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.PrepareArgs;
 import paxoslab.api.PrepareReply;
@@ -17,6 +18,7 @@ import paxoslab.visualizer.chapters.RunChapters;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.drawing.layout.Gap;
+import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -29,6 +31,11 @@ import paxoslab.wire.Messages;
 
 /** Compares what the pages of a passing run with clients draw with what happens in the trace. */
 final class ReplayAudit {
+  /**
+   * Other steps may come between a request and its reply, or between the replies to a broadcast.
+   */
+  private static final int MAX_STEPS_AHEAD = 12;
+
   private final Timeline run;
   private final TraceIndex trace;
   private final Steps steps;
@@ -44,8 +51,10 @@ final class ReplayAudit {
   /** The arrivals of promises, by proposer and prepare. */
   private final Map<List<Object>, List<Integer>> promises = new HashMap<>();
 
-  /** By chapter or page, the places that its first checked step has. */
+  /** By chapter, the places that its first checked step has. */
   private final Map<Object, List<Object>> places = new HashMap<>();
+
+  private final Map<Integer, List<Arrow>> messagesByStep = new HashMap<>();
 
   ReplayAudit(Timeline run, Steps steps, StepPictureAudit pictures) {
     this.run = run;
@@ -127,15 +136,37 @@ final class ReplayAudit {
       events.forEach(this::checkDrawn);
       events.forEach(this::checkCauseOfChange);
       for (Route route : layout.routes()) {
-        require(route.start().x() >= layout.left(), "arrow out of sight", route.arrow().start());
-        if (route.start().x() > layout.left()) {
-          checkAwaitedReplies(route.arrow().start());
-        }
+        checkBeginning(route);
       }
+      page.current().arrows().stream()
+          .filter(message ->
+              message.isUnderWay(step.index())
+                  || run.column(message.start()) == run.column(message.end())
+                  || (message.isHeard() && run.isClient(message.to())))
+          .forEach(message -> checkAwaitedReplies(message.start()));
       checkNothingJumps();
     }
 
-    /** Servers and rows stay for a chapter. Clients and the log's columns stay for a page. */
+    /** An arrow leaves its sender's lane when it was sent, and a reply follows its request. */
+    private void checkBeginning(Route route) {
+      Arrow message = route.arrow();
+      require(
+          route.start().x() > layout.left()
+              && route.start().equals(layout.view().at(message.start(), message.from())),
+          "arrow begins elsewhere",
+          message.start());
+      int request = run.matter().requestIndex(message.start());
+      require(
+          message.kind() == Arrow.Kind.REQUEST
+              || message.loopback()
+              || layout.routes().stream()
+                  .filter(other -> other.arrow().start() == request)
+                  .anyMatch(other -> other.end().x() <= route.start().x()),
+          "reply without its request",
+          message.start());
+    }
+
+    /** The servers' rows and the places of the log's columns stay for a chapter. */
     private void checkNothingJumps() {
       Object chapter = RunChapters.of(run).spanAround(step.index());
       List<Object> servers =
@@ -145,17 +176,18 @@ final class ReplayAudit {
           servers.equals(places.computeIfAbsent(chapter, _ -> servers)),
           "lane moves",
           step.index());
-      List<Mark.Words> headers =
+      List<Long> columns =
           layout.drawing().marks(Mark.Words.class).stream()
               .filter(words ->
                   words.left().x() < layout.left()
                       && words.left().y() < layout.view().area().bottom())
               .filter(words -> words.text().matches("(#|instance |index |slot )\\d+"))
+              .map(words -> Math.round(TextAudit.boxOf(words).centre().x()))
               .toList();
-      List<Object> ofPage = List.of(layout.view().lanes(), headers);
+      List<Object> ofLog = List.of(columns);
       require(
-          ofPage.equals(places.computeIfAbsent(List.of(chapter, page.firstEvent()), _ -> ofPage)),
-          "client or log moves",
+          ofLog.equals(places.computeIfAbsent(List.of(chapter, "log"), _ -> ofLog)),
+          "log moves",
           step.index());
       for (int lane : page.current().lanes(run)) {
         require(
@@ -193,7 +225,7 @@ final class ReplayAudit {
     private void checkGaps(List<Integer> events) {
       int undrawn = 0;
       for (int index : events) {
-        if (run.event(index) instanceof TraceEvent.Send send && !isDrawnRequest(send)) {
+        if (run.event(index) instanceof TraceEvent.Send send && !hasStep(send)) {
           boolean beginsVote =
               send.msg() instanceof PrepareArgs
                   || ServerTable.ofReplication(run).asksForVote(index);
@@ -203,42 +235,58 @@ final class ReplayAudit {
         }
       }
       int counted = 0;
-      for (Gap gap : page.gaps()) {
+      if (!page.gaps().isEmpty()) {
+        Gap omitted = Gap.sum(page.gaps());
+        counted = omitted.counts().values().stream().reduce(0, Integer::sum);
         require(
-            layout.labels().stream().anyMatch(label -> label.text().equals(gap.describe(run))),
-            "gap without label",
-            gap.after());
-        if (gap.after() > previous) {
-          counted += gap.counts().values().stream().reduce(0, Integer::sum);
-        }
+            LabPictureTest.texts(layout.drawing()).contains(omitted.describe(run)),
+            "omission without count",
+            omitted.after());
       }
-
       require(undrawn == counted, undrawn + " omitted, but " + counted + " counted", step.index());
     }
 
-    /** A broadcast also stands for its sender's request to itself. */
-    private boolean isDrawnRequest(TraceEvent.Send send) {
-      return drawn.get(send.id())
-          || (send.from() == send.to()
-              && drawn.stream()
-                  .anyMatch(index ->
-                      run.event(index) instanceof TraceEvent.Send other
-                          && other.from() == send.from()
-                          && other.t() == send.t()
-                          && other.msg().equals(send.msg())));
+    /**
+     * True if a step is about a request, or about the reply to a group's poll. A broadcast also
+     * stands for its sender's request to itself.
+     */
+    private boolean hasStep(TraceEvent.Send send) {
+      return messagesFrom(send.id())
+          .anyMatch(message ->
+              message.kind() == Arrow.Kind.REPLY
+                  ? page.rows().hasGroupLanes()
+                      && run.matter().requestIndex(message.start()) == send.id()
+                  : message.start() == send.id()
+                      || (send.from() == send.to()
+                          && message.from() == send.from()
+                          && run.time(message.start()) == send.t()
+                          && send.msg().equals(run.carries(message.start()))));
+    }
+
+    /** The messages that the first steps from an event on are about. */
+    private Stream<Arrow> messagesFrom(int index) {
+      return IntStream.range(Math.max(1, steps.firstStepFrom(index) - 1), steps.size())
+          .limit(MAX_STEPS_AHEAD)
+          .boxed()
+          .flatMap(later ->
+              messagesByStep
+                  .computeIfAbsent(
+                      later, _ -> ((Content.Replay) steps.get(later).diagram()).current().arrows())
+                  .stream());
     }
 
     private void checkDrawn(int index) {
       TraceEvent event = run.event(index);
-      boolean answersDrawnRequest =
-          event instanceof TraceEvent.Reply reply
-              && reply.from() != reply.to()
-              && drawn.get(run.matter().requestIndex(index))
-              && (layout.x(run.matter().requestIndex(index)) > layout.left());
-      if (answersDrawnRequest
-          || event instanceof TraceEvent.Call
-          || (isFault(event) && index > 0)) {
+      if (event instanceof TraceEvent.Call || (isFault(event) && index > 0)) {
         require(drawn.get(index), "not drawn", index);
+      }
+      for (Arrow reply : run.arrows().ending(index).filter(Arrow::rejected).toList()) {
+        require(
+            reply.loopback()
+                || !hasStep(trace.request(event).orElseThrow())
+                || messagesFrom(index).anyMatch(reply::equals),
+            "rejection not drawn",
+            index);
       }
     }
 
@@ -254,7 +302,10 @@ final class ReplayAudit {
       for (int cause : new int[] {index, Math.max(0, Origins.trigger(run, index))}) {
         hasCause |=
             drawn.get(cause)
-                || trace.request(run.event(cause)).filter(this::isDrawnRequest).isPresent();
+                || trace.request(run.event(cause)).filter(this::hasStep).isPresent()
+                // A candidate's timeout is drawn with its requests, which may wait for the disk.
+                || messagesFrom(index)
+                    .anyMatch(request -> Origins.trigger(run, request.start()) == cause);
       }
       boolean isAtCrash =
           run.event(index) instanceof TraceEvent.Disk disk && disk.op() == TraceEvent.DiskOp.LOST;

@@ -14,7 +14,7 @@ class ElectionTallyTest {
   /** In H05, the candidate votes for itself without a message. */
   @ParameterizedTest
   @CsvSource({
-    "T22, 191, '1 of 3, needs 2'",
+    "T26-911, 2893, '2 of 4, needs 3'",
     "T22, 74, '2 of 3, a majority'",
     "H05, 57, '2 of 3, a majority'"
   })

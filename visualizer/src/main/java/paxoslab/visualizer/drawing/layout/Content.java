@@ -162,13 +162,14 @@ public sealed interface Content {
       implements Stepwise {}
 
   /**
-   * A step or event outside a violation's diagram. Such steps are grouped into pages that fit the
-   * screen, and each is drawn over the earlier steps of its page.
+   * A step or event outside a violation's diagram. A page of ballots has several steps, each of
+   * which is drawn over the earlier ones. Any other page has one step and its causes.
    *
    * @param axis the places of all events of the page
    * @param rows the nodes that have a lane
    * @param log the columns of the logs; null on a page of ballots, which shows its own instance
-   * @param firstEvent a message that left before this event comes from the edge
+   * @param firstEvent the page's first event. On a page of ballots, an earlier message comes from
+   *     the edge
    * @param numbers by event, its number in the violation's proof
    */
   record Replay(

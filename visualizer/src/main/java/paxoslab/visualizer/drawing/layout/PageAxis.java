@@ -20,7 +20,7 @@ import paxoslab.visualizer.playback.state.Operations;
  * is no wider than one message. Lengths are in columns.
  */
 public final class PageAxis {
-  /** The least length of a page, so that a few steps aren't stretched over all of it. */
+  /** The least length of a page, so that a single message isn't stretched over all of it. */
   private static final double MIN_LENGTH = 7;
 
   private static final double MARGIN = 2;
@@ -28,7 +28,7 @@ public final class PageAxis {
   private static final double NUMBER_WIDTH = 3;
   private static final double STEP_GAP = 0.5;
   private static final double WIDE_GAP = 1.5;
-  private static final double OMISSION_WIDTH = 4;
+
   private static final double MIN_OPERATION_WIDTH = 5;
 
   /** A wait of at least this much virtual time always gets a break in the lanes. */
@@ -39,11 +39,10 @@ public final class PageAxis {
   /**
    * Places a page's events.
    *
-   * @param last the event of the page's last step. Later ones are only the ends of messages that
-   *     stay in flight, which need little room
+   * @param last the event of the page's step. Later ones are only the ends of messages that stay in
+   *     flight, which need little room
    */
-  public static Axis layOut(
-      BitSet events, int last, Set<Integer> numbered, List<Gap> gaps, Timeline run) {
+  public static Axis layOut(BitSet events, int last, Set<Integer> numbered, Timeline run) {
     double[] positions = new double[run.columnCount()];
     Map<Integer, Double> nextFreeByLane = new HashMap<>();
     Map<Integer, Double> callPositionByLane = new HashMap<>();
@@ -56,7 +55,7 @@ public final class PageAxis {
       int lane = run.lane(index);
       int column = run.column(index);
       TraceEvent event = run.event(index);
-      boolean followsGap = gaps.stream().anyMatch(gap -> gap.after() == index);
+
       if (previous < 0) {
         // The rest of the run lies out of sight.
         Arrays.fill(positions, 0, column, -MARGIN);
@@ -69,8 +68,7 @@ public final class PageAxis {
         }
         if (isLater && run.column(previous) > run.column(last)) {
           position += STEP_GAP;
-        } else if (followsGap) {
-          position += OMISSION_WIDTH;
+
         } else if (elapsed >= minPauseMicros
             || run.lane(previous) < 0
             || (lane < 0 && (elapsed > 0 || run.event(previous) instanceof TraceEvent.Drop))) {
@@ -115,6 +113,15 @@ public final class PageAxis {
       previous = index;
     }
     double length = Math.max(MIN_LENGTH, position + MARGIN);
+    if (previous >= 0) {
+      // What is too short to fill the lanes lies in their middle.
+      double shift = (length - position - MARGIN) / 2;
+      for (int column = run.column(events.nextSetBit(0));
+          column <= run.column(previous);
+          column++) {
+        positions[column] += shift;
+      }
+    }
     Arrays.fill(
         positions, previous < 0 ? 0 : run.column(previous) + 1, positions.length, length + MARGIN);
     return new Axis(run, positions, length, pauses);

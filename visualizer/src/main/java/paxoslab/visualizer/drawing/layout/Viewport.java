@@ -12,6 +12,7 @@ import paxoslab.visualizer.drawing.canvas.LabelSide;
 import paxoslab.visualizer.drawing.canvas.Point;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Cut;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.LaneOrder;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -195,6 +196,9 @@ public record Viewport(
 
   /** The name before a lane's row. */
   public String rowName(int lane) {
+    if (isGroupLane(lane)) {
+      return GroupLanes.kindOf(timeline().group(lane).orElseThrow(), timeline()).orElse(name(lane));
+    }
     return isSharedRow(lane) ? "clients" : name(lane);
   }
 

@@ -99,7 +99,7 @@ public final class LogCells {
   }
 
   private double wholeWidth(Cell cell) {
-    return textWidth(cell) + (cell.epoch() < 0 ? 0 : width(shortEpoch(cell)) + sketch.px(2));
+    return textWidth(cell) + (cell.epoch() < 0 ? 0 : width(shortEpoch(cell)) + sketch.px(3));
   }
 
   /** The width that a column needs in addition, to show "term 2" instead of a bare "2". */
@@ -238,7 +238,13 @@ public final class LogCells {
       return right;
     }
     drawn.add(Symbol.BARE_EPOCH);
-    return right - writeBefore(right, y, shortEpoch(cell), plain, ink);
+    double left = right - writeBefore(right, y, shortEpoch(cell), plain, ink);
+    if (!Brief.resemblesBallot(cell.text())) {
+      // Without a line between them, "a1" and "3" would read as "a13".
+      double half = 0.3 * place.height();
+      sketch.line(new Point(left, y - half), new Point(left, y + half), 1, ink);
+    }
+    return left - sketch.px(1);
   }
 
   private Font smallFont(Box place, boolean bold) {

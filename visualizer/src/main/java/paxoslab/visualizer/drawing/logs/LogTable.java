@@ -111,7 +111,17 @@ public final class LogTable {
     if (!named.isEmpty() && named.stream().noneMatch(shown::contains)) {
       shown = choose(named, /* length= */ 0, count);
     }
-    return new LogTable(cells, index, shown, Math.max(page.length(), shown.last() + 1), row);
+    int length = Math.max(page.length(), shown.last() + 1);
+    // Both ellipses keep their room, so that no column moves when the positions change.
+    double gap = count < longest ? cells.sketch.px(GAP_WIDTH) : 0;
+    double before = shown.first() == 0 ? gap : 0;
+    double after = shown.last() + 1 == length ? gap : 0;
+    return new LogTable(
+        cells,
+        index,
+        shown,
+        length,
+        new Box(row.x() + before, row.y(), row.width() - before - after, row.height()));
   }
 
   /** The table of a diagram that is about one position alone, so that it marks no others. */

@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import paxoslab.api.AcceptArgs;
 import paxoslab.api.ChooseArgs;
 import paxoslab.api.PrepareReply;
@@ -247,16 +246,6 @@ public final class Proposers {
                 && promise.va() != null
                 && promise.na() > highest
                 && !promise.va().equals(run.matter().value(accept)))
-        .toList();
-  }
-
-  /** Each peer's first call of start in an instance, up to an event. */
-  public List<Integer> firstStarts(int instance, int last) {
-    return run.peerLanes().stream()
-        .flatMap(lane -> Stream.ofNullable(starts.get(new Proposer(instance, lane))))
-        .map(NavigableMap::firstKey)
-        .filter(
-            start -> start <= last && run.group(run.lane(start)).equals(run.group(run.lane(last))))
         .toList();
   }
 
