@@ -142,15 +142,17 @@ class SiteIT {
 
   private void readALongRun(Browser browser) {
     browser.open(longRun);
-    assertThat(view(browser).fragment).isEqualTo("#overview");
-    browser.press(Keys.ARROW_RIGHT, Keys.ARROW_RIGHT);
-    View chapter = view(browser);
-    assertThat(chapter.fragment).isEqualTo("#chapter-2");
+    // A chapter that has no step of its own, such as this run's second, opens at its first event.
+    for (String number : List.of("1", "2")) {
+      browser.press(Keys.ARROW_RIGHT);
+      View chapter = view(browser);
+      assertThat(chapter.fragment).isEqualTo("#chapter-" + number);
 
-    browser.press("e");
-    assertThat(view(browser).fragment).isEqualTo("#chapter-2-step-1");
-    browser.pressWithShift("e");
-    assertThat(view(browser)).isEqualTo(chapter);
+      browser.press("e");
+      assertThat(view(browser).fragment).matches("#chapter-" + number + "-step-1|#\\d+");
+      browser.pressWithShift("e");
+      assertThat(view(browser)).isEqualTo(chapter);
+    }
   }
 
   @Test
@@ -164,6 +166,8 @@ class SiteIT {
       assertThat(browser.evaluate("getComputedStyle(document.body).colorScheme")).isEqualTo("dark");
 
       browser.click("[popovertarget]");
+      // The list scrolls to the section that the reader is in.
+      browser.await("contents.scrollTop > 0");
       browser.click("#contents [href='#42-the-acceptor']");
       awaitPlace(browser, "/handout.html#42-the-acceptor");
       assertThat(browser.evaluate("contents.checkVisibility()")).isEqualTo("false");

@@ -79,8 +79,11 @@ function showMore() {
   if (!slide) return;
   if (!slide.chapter && !onOverview()) return show(ownStops[0], ownStops);
   const first = slide.chapter ? stepsOfChapter(slide.chapter)[0] : chapterStops[0];
-  if (first === undefined) sayLeftOut(slide.first);
-  else show(first, chapterStops);
+  if (first !== undefined) return show(first, chapterStops);
+  // A chapter may have no step, because steps leave out heartbeats and summarize similar instances.
+  const event = steps.findIndex(({id}, frame) => frame <= last && id === slide.first);
+  if (event >= 0) show(event, ownStops);
+  else sayLeftOut(slide.first);
 }
 
 function showLess() {

@@ -40,7 +40,7 @@
     };
     const contents = document.getElementById("contents");
     if (!contents) return;
-    contents.onclick = ({target}) => target.closest("a") && contents.togglePopover(false);
+    contents.addEventListener("click", ({target}) => target.closest("a") && contents.togglePopover(false));
     contents.ontoggle = () => contents.querySelector("[aria-current]")?.scrollIntoView({block: "nearest"});
     addEventListener("scroll", () => markSection(contents));
     markSection(contents);
