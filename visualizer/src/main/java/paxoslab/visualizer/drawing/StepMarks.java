@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Point;
@@ -28,7 +29,9 @@ final class StepMarks extends DiagramPainter {
   private static final double IN_FLIGHT_FRACTION = 0.92;
 
   private static final double CLOCK_WIDTH = 16;
+  private static final double HEAD_WIDTH = 20;
   private static final int MIN_LABEL_CHARS = 9;
+  private static final int MAX_CAUSE_CHARS = 34;
   private static final double MAX_LANES_TO_GO = 0.3;
 
   private final Content.Replay step;
@@ -69,7 +72,8 @@ final class StepMarks extends DiagramPainter {
         int ink = current ? theme.text() : theme.muted();
         linesByLabel
             .computeIfAbsent(
-                new SharedLabel(texts(arrow), requestColumn, current, ink), _ -> new ArrayList<>())
+                new SharedLabel(texts(arrow, current), requestColumn, current, ink),
+                _ -> new ArrayList<>())
             .add(line);
       }
     }
@@ -98,12 +102,18 @@ final class StepMarks extends DiagramPainter {
   }
 
   /** A label and its shorter forms. */
-  private List<String> texts(Arrow arrow) {
+  private List<String> texts(Arrow arrow, boolean current) {
     MessageLabel label = MessageLabel.of(arrow, timeline);
     String word = Brief.fit(label.word(), MIN_LABEL_CHARS);
     if (arrow.rejected() && arrow.phase() == Phase.OTHER) {
       // The caption has the reason, which needn't be the term in the reply.
       return List.of(label.brief(), word);
+    }
+    if (arrow.copy() && plan.isOfBar(arrow)) {
+      return List.of("duplicate");
+    } else if (!current && label.text().length() > MAX_CAUSE_CHARS) {
+      // An earlier step has had the whole label.
+      return List.of(arrow.kind() == Arrow.Kind.REPLY ? word : label.name(), word);
     }
     return arrow.copy()
         ? List.of("duplicate: " + plan.label(arrow), "duplicate: " + label.name())
@@ -142,6 +152,10 @@ final class StepMarks extends DiagramPainter {
             ? new Route(arrow, route.until(inFlightFraction(route)))
             : route;
     paint(drawn, current);
+    if (current && arrow.isUnderWay(plan.present())) {
+      // Under a label, the head would no longer show the receiver.
+      labels.reserve(Box.around(drawn.end(), sketch.px(HEAD_WIDTH), sketch.px(HEAD_WIDTH)));
+    }
     plan.routes().add(drawn);
     return drawn.points();
   }

@@ -431,7 +431,8 @@ final class PhaseCaptions {
       case DEAD ->
           run.faultsAfter(claim.events().getFirst()).isDown(run.lane(send))
               ? "%s has crashed, so %s %s lost".formatted(sender, replies, isSingle ? "is" : "are")
-              : "%s has restarted since it asked, and doesn't get %s".formatted(sender, replies);
+              : "%s has restarted, so %s %s lost"
+                  .formatted(sender, replies, isSingle ? "is" : "are");
     };
   }
 

@@ -1,19 +1,24 @@
 package paxoslab.visualizer.steps;
 
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.LogHistory;
+import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
- * Finds the reason for a server's rejection in a lab with leaders. A reply doesn't state it, so a
- * reason is a fact about the server that the trace shows, and that the protocol rejects for.
+ * Finds the reason for a server's rejection in a lab with leaders or shards. A reply doesn't state
+ * it, so a reason is a fact about the server that the trace shows, and that the protocol rejects
+ * for.
  */
 record RejectionReasons(Timeline run) {
   /**
@@ -25,7 +30,7 @@ record RejectionReasons(Timeline run) {
     String subject = isSingle ? "it" : "each";
     String owner = isSingle ? "its log" : "their logs";
     if (run.isClient(reply.to())) {
-      return otherLeader(reply);
+      return GroupLanes.areUsed(run) ? otherOwner(reply) : otherLeader(reply);
     }
     Roles roles = Roles.of(run);
     Arrow request = StepCauses.requestOf(reply, run);
@@ -100,6 +105,28 @@ record RejectionReasons(Timeline run) {
       }
     }
     return Optional.empty();
+  }
+
+  /** A group may also reject a key that it owns, while that is locked or on its way out. */
+  private Optional<String> otherOwner(Arrow reply) {
+    ShardHistory shards = ShardHistory.ofGroups(run);
+    if (GroupLanes.kindOf(run.group(reply.from()).orElseThrow(), run).isPresent()) {
+      return Optional.empty();
+    }
+    int group = shards.groupOf(reply.from());
+    int arrival = StepCauses.requestOf(reply, run).end();
+    List<Integer> needed =
+        Operations.of(run).at(reply.start()).stream()
+            .flatMap(operation -> operation.objects().stream())
+            .map(shards::shardOf)
+            .toList();
+    boolean ownsAny =
+        shards.holdings(group).stream()
+            .filter(holding -> holding.start() <= reply.start() && arrival <= holding.end())
+            .anyMatch(holding -> !Collections.disjoint(holding.shards(), needed));
+    return needed.isEmpty() || ownsAny
+        ? Optional.empty()
+        : Optional.of("it didn't own " + shards.describe(needed));
   }
 
   /** A service has other reasons too, and a scripted server may lead without a role. */

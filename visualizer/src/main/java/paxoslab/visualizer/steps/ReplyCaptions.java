@@ -137,7 +137,7 @@ record ReplyCaptions(Timeline run) {
         ? "%s to %s %s"
             .formatted(request, listNames(receivers, first, run), describeLoss(first, run))
         // The other servers of its group may be up.
-        : "%s doesn't arrive, because %s %s down"
+        : "%s can't arrive, because %s %s down"
             .formatted(
                 request,
                 StepCaptions.listNames(receivers, run),

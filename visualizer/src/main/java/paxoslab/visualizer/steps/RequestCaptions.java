@@ -68,11 +68,16 @@ record RequestCaptions(Timeline run) {
         IntStream.range(Math.max(0, first), request.start())
             .anyMatch(index ->
                 run.event(index) instanceof TraceEvent.Send earlier
+                    && earlier.t() < run.time(request.start())
                     && earlier.from() == request.from()
-                    && earlier.to() == request.to()
+                    && laneOf(earlier.to(), run) == laneOf(request.to(), run)
                     && earlier.msg().equals(run.carries(request.start())));
 
     return isResend ? "resends" : "sends";
+  }
+
+  private static int laneOf(int node, Timeline run) {
+    return GroupLanes.areUsed(run) ? GroupLanes.laneOf(node, run) : node;
   }
 
   /** A handover's own label would name both groups a second time. */

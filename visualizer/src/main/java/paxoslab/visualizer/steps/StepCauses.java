@@ -1,7 +1,6 @@
 package paxoslab.visualizer.steps;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.playback.Arrow;
@@ -106,13 +106,15 @@ record StepCauses(Timeline run) {
     return awaited;
   }
 
-  /** Of each other sender, the last equal reply since this one's request has left. */
+  /** Of each other sender, the last equal reply to a request that is no older than this one's. */
   private List<Arrow> repliesLike(Arrow reply) {
     Map<Integer, Arrow> bySender = new TreeMap<>();
-    for (int index = run.matter().requestIndex(reply.start()); index <= reply.end(); index++) {
+    int asked = run.firstOfStep(run.matter().requestIndex(reply.start()));
+    for (int index = asked; index <= reply.end(); index++) {
       if (run.lane(index) == reply.to()) {
         arrivalAt(index)
             .filter(other -> Objects.equals(run.carries(other.start()), run.carries(reply.start())))
+            .filter(other -> run.matter().requestIndex(other.start()) >= asked)
             .ifPresent(other -> bySender.put(other.from(), other));
       }
     }
@@ -139,11 +141,19 @@ record StepCauses(Timeline run) {
         .filter(point -> run.lane(point) == server && run.event(point) instanceof TraceEvent.Start)
         .findFirst()
         .flatMap(start ->
-            Operations.of(run).at(start).stream()
-                .flatMap(operation -> Operations.of(run).messages(operation).stream())
-                .filter(request -> request.isHeard() && request.to() == server)
-                .filter(request -> request.end() <= start)
-                .max(Comparator.comparingInt(Arrow::end)));
+            Operations.of(run).at(start).flatMap(operation -> lastRequest(operation, start)));
+  }
+
+  /** The last request for an operation that has reached the server of an event. */
+  private Optional<Arrow> lastRequest(TimelineOperation operation, int now) {
+    return IntStream.iterate(now, index -> index > operation.call(), index -> index - 1)
+        .filter(index -> run.lane(index) == run.lane(now))
+        .mapToObj(this::arrivalAt)
+        .flatMap(Optional::stream)
+        .filter(request -> request.from() == operation.client())
+        .filter(
+            request -> Operations.of(run).at(request.start()).filter(operation::equals).isPresent())
+        .findFirst();
   }
 
   /** Where a store's server has last proposed and learned the operation that it replies to. */

@@ -14,6 +14,8 @@ import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.source.RunSources;
+import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.visualizer.sample.RecordedRuns;
 import paxoslab.wire.LabReply;
 import paxoslab.wire.LabRequest;
@@ -57,6 +59,29 @@ class StepCaptionsTest {
           .as(reason)
           .isEqualTo(term(reply, run) > term(StepCauses.requestOf(reply, run), run));
     }
+  }
+
+  @Test
+  void aGroupIsSaidToLackAShardOnlyIfItsLaneShowsThat() throws IOException {
+    Timeline run = RecordedRuns.open("W10");
+    ShardHistory shards = ShardHistory.ofGroups(run);
+    List<Arrow> explained =
+        run.arrows().stream()
+            .filter(reply -> reply.rejected() && run.isClient(reply.to()))
+            .filter(reply -> new RejectionReasons(run).of(reply, /* isSingle= */ true).isPresent())
+            .toList();
+
+    assertThat(explained)
+        .isNotEmpty()
+        .allSatisfy(reply -> {
+          String key = Operations.of(run).at(reply.start()).orElseThrow().key();
+          int owner =
+              shards
+                  .lastMove(key, reply.start())
+                  .map(ShardHistory.Move::to)
+                  .orElse(shards.initialOwner());
+          assertThat(owner).isNotEqualTo(shards.groupOf(reply.from()));
+        });
   }
 
   private static int term(Arrow message, Timeline run) {
