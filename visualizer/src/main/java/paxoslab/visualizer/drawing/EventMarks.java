@@ -134,17 +134,25 @@ final class EventMarks extends DiagramPainter {
     } else if (hasDiamond(i)) {
       int ink = past ? plan.chosenInk(Acceptors.of(timeline).instance(i)) : theme.decided();
       sketch.diamond(afterBox(i, at), sketch.px(10), past ? ink : theme.faint(ink, 0.3));
-      explainDiamond(legend);
+      // A proof's number covers the diamond.
+      if (!plan.isProof() || !plan.hasDisc(i)) {
+        explainDiamond(legend);
+      }
     } else if (e instanceof TraceEvent.Kill && (plan.isSlide() || !plan.hasDisc(i))) {
       sketch.bolt(at, sketch.px(BOLT), text);
-      explainCrash(legend);
+      // In a proof, a crash and a restart have their words beside them.
+      if (!plan.isProof()) {
+        explainCrash(legend);
+      }
     } else if (e instanceof TraceEvent.Restart) {
       sketch.head(at.plus(sketch.px(8), 0), 0, sketch.px(16), Arrow.Kind.REQUEST, text);
-      legend.sign(
-          "restart",
-          (page, centre) ->
-              page.head(
-                  centre.plus(page.px(7), 0), 0, page.px(14), Arrow.Kind.REQUEST, theme.text()));
+      if (!plan.isProof()) {
+        legend.sign(
+            "restart",
+            (page, centre) ->
+                page.head(
+                    centre.plus(page.px(7), 0), 0, page.px(14), Arrow.Kind.REQUEST, theme.text()));
+      }
     } else if (e instanceof TraceEvent.Timeout
         || e instanceof TraceEvent.Deaf
         || (plan.isWhatIf() && ServerTable.of(timeline).beginsElection(i))) {

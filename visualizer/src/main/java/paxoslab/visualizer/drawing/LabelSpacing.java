@@ -39,8 +39,9 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
    *
    * @param shown the indexes of the events that are drawn
    * @param values the values that are drawn below the lanes
+   * @param walls the cuts that are drawn with a label
    */
-  Viewport widen(Viewport view, BitSet shown, List<Version> values) {
+  Viewport widen(Viewport view, BitSet shown, List<Version> values, List<Cut> walls) {
     List<TimelineOperation> operations =
         Operations.of(timeline).all().stream()
             .filter(operation -> !operation.isPending() && shown.get(operation.call()))
@@ -55,7 +56,8 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
     for (int round = 0; round < ROUNDS; round++) {
       // Operation labels take precedence over pause labels.
       Viewport next =
-          widenOnce(round == 0 ? withRoomForPauses(widened) : widened, operations, shown, values);
+          widenOnce(
+              round == 0 ? withRoomForPauses(widened) : widened, operations, shown, values, walls);
       next = view.isWhole() ? next.whole() : next;
       if (next.dense()) {
         return widened; // Legible steps matter more than labels.
@@ -75,7 +77,11 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   }
 
   private Viewport widenOnce(
-      Viewport view, List<TimelineOperation> operations, BitSet shown, List<Version> values) {
+      Viewport view,
+      List<TimelineOperation> operations,
+      BitSet shown,
+      List<Version> values,
+      List<Cut> walls) {
     Viewport widened = view;
     for (TimelineOperation operation : operations) {
       double needed = OperationMarks.neededWidth(operation, timeline, measure, view.scale());
@@ -87,7 +93,8 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
     ShardHistory shards = ShardHistory.of(timeline).orElse(null);
     return shards != null
         ? withRoomForMoves(withRoomForProof(widened, shards), shards)
-        : withRoomForStarts(withRoomForObject(withRoomForCuts(widened, shown), values), shown);
+        : withRoomForStarts(
+            withRoomForObject(withRoomForCuts(widened, shown, walls), values), shown);
   }
 
   /** Makes room for the evidence labels, which sit side by side below their object. */
@@ -137,10 +144,10 @@ record LabelSpacing(Timeline timeline, TextMeasure measure) {
   }
 
   /** Makes room for a partition's label, between its start and the first message that it drops. */
-  private Viewport withRoomForCuts(Viewport view, BitSet shown) {
+  private Viewport withRoomForCuts(Viewport view, BitSet shown, List<Cut> walls) {
     Viewport widened = view;
     boolean captioned = EventSelection.of(timeline).areProofSteps(shown);
-    for (Cut cut : timeline.cuts()) {
+    for (Cut cut : walls) {
       int next = shown.nextSetBit(cut.start() + 1);
       while (next >= 0 && !Protocol.of(timeline).overlapsPartitionLabel(next)) {
         next = shown.nextSetBit(next + 1);

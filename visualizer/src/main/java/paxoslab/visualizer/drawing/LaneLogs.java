@@ -181,7 +181,7 @@ final class LaneLogs extends DiagramPainter {
 
   private void drawViolationFrame(Box place) {
     sketch.frame(place.grown(sketch.px(1)), /* width= */ 2.5, SOLID, theme.violation());
-    legend.note("thick frame: the violation's entry");
+    legend.note("thick frame: at issue");
   }
 
   /** The instance whose cell in a store's log lies at a point. */

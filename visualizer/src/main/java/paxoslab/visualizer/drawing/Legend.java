@@ -50,10 +50,16 @@ final class Legend {
 
   private final Set<String> hints = new LinkedHashSet<>();
   private boolean prefersOneRow;
+  private boolean keepsShades;
 
   /** Leaves out the hints and the colours, as far as they would need a second row. */
   void preferOneRow() {
     prefersOneRow = true;
+  }
+
+  /** Explains each background even at the cost of a row, for a diagram without a status line. */
+  void keepShades() {
+    keepsShades = true;
   }
 
   /** Adds a remark without which the diagram is still true. */
@@ -160,7 +166,7 @@ final class Legend {
             entries.stream().filter(entry -> entry.kind() == Kind.LINE),
             hints.stream()
                 .flatMap(hint -> entries.stream().filter(entry -> entry.text().equals(hint))),
-            entries.stream().filter(entry -> entry.kind() == Kind.SHADE))
+            entries.stream().filter(entry -> entry.kind() == Kind.SHADE && !keepsShades))
         .flatMap(stream -> stream)
         .toList();
   }

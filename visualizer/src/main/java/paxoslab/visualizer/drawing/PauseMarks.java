@@ -101,7 +101,7 @@ final class PauseMarks extends DiagramPainter {
   /** Says that a verdict omits messages, and counts those that the steps to it omit. */
   void drawOmittedMessages() {
     if (plan.isVerdict()) {
-      noteOmission("only the proof's events are drawn");
+      noteOmission("proof's events only");
       return;
     }
     int last = plan.reveal() == null ? timeline.size() : plan.reveal().last();

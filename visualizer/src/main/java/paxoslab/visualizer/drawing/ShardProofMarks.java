@@ -92,6 +92,10 @@ final class ShardProofMarks extends DiagramPainter {
       Point start =
           new Point(view.x(lateMove.leaves()), rows.y(wrong.object(), lateMove.from()) + half);
       drawRedArrow(start, new Point(view.x(lateMove.arrives()), y), /* dash= */ 6);
+      if (plan.isProof()) {
+        legend.fate(
+            "late duplicate of a hand-over", Legend.stroke(theme.violation(), /* dash= */ 6));
+      }
     }
   }
 

@@ -164,7 +164,9 @@ final class ViewportChooser {
         List.of(whole, events),
         () ->
             withoutIdleClients(
-                labelSpacing.widen(whole, events, ObjectHistory.of(timeline).values()), events));
+                labelSpacing.widen(
+                    whole, events, ObjectHistory.of(timeline).values(), timeline.cuts()),
+                events));
   }
 
   /**
@@ -291,7 +293,8 @@ final class ViewportChooser {
                     || (content.isOfResults() && value.from() < shown.length()))
             .toList();
     return widenedViews.get(
-        List.of(view, shown, values.size()), () -> labelSpacing.widen(view, shown, values));
+        List.of(view, shown, values.size()),
+        () -> labelSpacing.widen(view, shown, values, /* walls= */ List.of()));
   }
 
   private Axis newAxis(Content content, BitSet kept, Set<Integer> marked) {

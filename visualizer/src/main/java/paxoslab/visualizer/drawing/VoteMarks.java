@@ -146,7 +146,7 @@ final class VoteMarks extends DiagramPainter {
           .map(Acceptors.of(timeline)::instance)
           .filter(instance -> instance >= 0)
           .findFirst()
-          .ifPresent(instance -> legend.note("in instance " + instance));
+          .ifPresent(instance -> legend.hint("in instance " + instance));
     }
   }
 

@@ -25,6 +25,7 @@ import paxoslab.visualizer.playback.narration.Slide;
 import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
  * The steps of a run without lecture notes, which are derived from its events. They are numbered as
@@ -154,18 +155,29 @@ final class ReplaySteps implements Steps {
     String caption =
         new StepCaptions(run).caption(group, index(number - 1), diagram, CaptionRoom.LINE);
     // The verdict lists the whole proof. Here, that would leave the lanes half of the slide.
-    List<ProofPoint> evidence =
-        groups.subList(0, position + 1).reversed().stream()
-            .map(ActionGroup::evidence)
-            .filter(points -> !points.isEmpty())
-            .limit(1)
-            .flatMap(List::stream)
-            .map(this::withoutHindsight)
-            .toList();
+    List<ProofPoint> evidence = group.evidence().stream().map(this::withoutHindsight).toList();
     Slide text =
-        new Slide(
-            caption, Slide.Kind.STATEMENT, /* violation= */ null, evidence, /* correctChoice= */ 0);
+        evidence.size() == 1 && hasOnlyItsNumber(group)
+            ? Slide.of(evidence.getFirst().caption())
+            : new Slide(
+                caption,
+                Slide.Kind.STATEMENT,
+                /* violation= */ null,
+                evidence,
+                /* correctChoice= */ 0);
     return step(group.index(), text, diagram, group.claims());
+  }
+
+  /**
+   * True for a step that only a proof point adds, so that the proof's words tell it best. A send
+   * keeps its caption, which says that it has no arrow.
+   */
+  private boolean hasOnlyItsNumber(ActionGroup group) {
+    return ShardHistory.of(run).isEmpty()
+        && group.actions().stream()
+            .allMatch(action ->
+                action.kind() == Action.Kind.EVENT
+                    && !(run.event(action.index()) instanceof TraceEvent.Send));
   }
 
   /** At a client's call, a proof sums up the whole operation, which the verdict may tell. */

@@ -34,6 +34,7 @@ import paxoslab.visualizer.playback.file.Notes;
 import paxoslab.visualizer.playback.file.TraceFile;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.protocol.NodeState;
+import paxoslab.visualizer.playback.protocol.NodeState.Cell;
 import paxoslab.visualizer.playback.protocol.Protocol;
 
 /** Each slide on the ring shows what it says. {@code DiagramsMatchTracesTest} checks the others. */
@@ -183,7 +184,7 @@ class RingSlideTest {
     for (int lane : run.peerLanes()) {
       NodeState node = Protocol.of(run).node(index, lane);
       texts.add(node.down() ? "crashed" : node.state());
-      node.log().forEach(cell -> texts.add(cell.text()));
+      node.log().forEach(cell -> texts.add(cell.equals(Cell.UNKNOWN) ? "unknown" : cell.text()));
     }
     texts.removeIf(String::isEmpty);
     return texts;

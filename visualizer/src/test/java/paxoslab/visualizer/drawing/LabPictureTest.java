@@ -399,6 +399,8 @@ class LabPictureTest {
     List<Mark.Line> sent =
         drawing.marks(Mark.Line.class).stream()
             .filter(line -> line.ink() == THEME.violation() && line.dash() > 0)
+            // The legend's sample is level.
+            .filter(line -> line.from().y() != line.to().y())
             .toList();
     assertThat(sent).hasSize(1);
     assertThat(drawing.marks(Mark.Disc.class))

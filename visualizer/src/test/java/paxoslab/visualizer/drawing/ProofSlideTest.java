@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -14,12 +15,15 @@ import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
 import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.playback.Findings;
+import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.narration.Slide;
+import paxoslab.visualizer.playback.source.RunSources;
 import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.sample.RecordedRuns;
+import paxoslab.visualizer.steps.Steps;
 
 /** A violation's slide shows its evidence in large type, and nothing that it doesn't explain. */
 class ProofSlideTest {
@@ -52,6 +56,17 @@ class ProofSlideTest {
 
     assertThat(discs).hasSameSizeAs(verdict(run).numberedBoxes());
     assertThat(discs).map(disc -> disc.centre().x()).isSorted();
+  }
+
+  @Test
+  void eachStepToAViolationHasOnlyItsOwnNumberedCaption() throws IOException {
+    Timeline run = RecordedRuns.open("Q05");
+    Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
+
+    assertThat(IntStream.range(0, steps.size() - 1).mapToObj(steps::get))
+        .flatMap(step -> step.text().numberedBoxes())
+        .isNotEmpty()
+        .doesNotHaveDuplicates();
   }
 
   @Test

@@ -96,6 +96,7 @@ final class AcceptorHistory {
             grants -> Stream.of(Phase.PREPARE, Phase.ACCEPT).map(phase -> first(phase, grants)))
         .flatMap(Optional::stream)
         .map(grant -> advanceOwnVote(grant.with(grant.place(), grant.place(), Vote.Kind.UNKNOWN)))
+        .filter(grant -> !run.isScripted(grant.place(), grant.acceptor()))
         .filter(grant -> votes.stream().noneMatch(vote -> settles(vote, grant)))
         .toList();
   }

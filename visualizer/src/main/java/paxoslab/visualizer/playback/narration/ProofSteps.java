@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import paxoslab.diagnose.LineLabel;
+import paxoslab.rules.Cause;
 import paxoslab.rules.LabRules;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
@@ -111,10 +112,10 @@ record ProofSteps(Finding finding, Timeline timeline) {
     return captions;
   }
 
-  /** A call of done waits for nothing, unless min() fails to rise. */
+  /** A call of done matters only if it comes too early, or if min() fails to rise. */
   private boolean isAwaitedCall(TraceEvent event) {
     return event instanceof TraceEvent.Done
-        ? finding.violates(Rules.MIN_PROGRESS)
+        ? finding.violates(Rules.MIN_PROGRESS) || finding.hasCause(Cause.SERVER_DONE_EARLY)
         : event instanceof TraceEvent.Call;
   }
 

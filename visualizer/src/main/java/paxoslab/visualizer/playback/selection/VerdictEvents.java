@@ -4,9 +4,11 @@ import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import paxoslab.rules.Cause;
 import paxoslab.trace.Finding;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.Protocol;
@@ -96,6 +98,14 @@ public record VerdictEvents(BitSet events, List<Integer> omittedServers, boolean
     EventSelection selection = EventSelection.of(run);
     BitSet events = selection.forProofOf(violation);
     removeOtherOperations(events, violation, run);
+    if (violation.hasCause(Cause.DONE_UNCALLED)) {
+      // The server fails to call done, so how Paxos chose the instance doesn't matter.
+      events.andNot(
+          run.where(event ->
+              event instanceof TraceEvent.Start
+                  || run.phase(event.id()) == Phase.PREPARE
+                  || run.phase(event.id()) == Phase.ACCEPT));
+    }
     // A reader counts these proofs' servers, or looks for the one that holds the others up.
     if (violation.facts().countsVotes()
         || (Protocol.of(run).drawsVoteBoxes()
