@@ -139,7 +139,7 @@ final class RulesPage {
     if (rule.severity() == Severity.ADVICE) {
       return "warning";
     }
-    return safetyRules.contains(rule.id()) ? "safety rule" : "fails the test";
+    return safetyRules.contains(rule.id()) ? "safety rule" : "requirement";
   }
 
   private static String link(RuleEntry rule) {
