@@ -178,7 +178,7 @@ final class VoteMarks extends DiagramPainter {
   /** Beside a later acceptance without a frame, "chosen" would deny that the value still is. */
   private void explainFrame() {
     legend.sign(
-        "ballot that chose the value",
+        plan.isReplay() ? "chosen" : "ballot that chose the value",
         (page, at) -> {
           page.box(Box.around(at, page.px(20), page.px(17)), 2, theme.decided());
           sample(Phase.ACCEPT, /* granted= */ true, Vote.Kind.REPLIED).accept(page, at);

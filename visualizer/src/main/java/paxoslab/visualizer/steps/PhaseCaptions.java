@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -92,9 +93,21 @@ final class PhaseCaptions {
         && claim.votes().equals(replied)) {
       boolean isLate =
           PhaseClaims.whyDropped(claim.events().getFirst(), run) == TraceEvent.Why.LATE;
-      return ", but the "
-          + (replied.size() == 1 ? "reply is " : "replies are ")
-          + (isLate ? "too late" : "lost");
+      String replies =
+          replied.size() == 1
+              ? run.laneName(replied.getFirst().acceptor()) + "'s reply is "
+              : "the replies are ";
+      return ", but " + replies + (isLate ? "too late" : "lost");
+    } else if (claim.kind() == Claim.Kind.COUNTED
+        && promises().count() < Math.min(main.votes().size(), promises().needed())) {
+      // Beside the names of more voters, a bare count would seem wrong.
+      return ", but %s has %s so far"
+          .formatted(sender, promises().count() == 0 ? "none" : "only " + promises().count());
+    } else if (claim.kind() == Claim.Kind.REJECTED) {
+      List<Integer> voters = claim.votes().stream().map(Vote::acceptor).toList();
+      return preemptingBallots(claim.votes())
+          .map(ballots -> ", but %s had promised %s".formatted(names(voters), ballots))
+          .orElseGet(() -> "; " + rejection(voters, /* isFirst= */ false));
     }
     return "; " + clause(claim, /* isFirst= */ false, room);
   }
@@ -235,11 +248,15 @@ final class PhaseCaptions {
                 votes.trailsItsAccept(vote)
                     && votes.overtaking(vote, vote.acceptor(), vote.index()).isEmpty())
         ? ", which accept %d has overtaken".formatted(ballot)
-        : promisedSuffix(rejections.votes());
+        : preemptingBallots(rejections.votes())
+            .map(ballots ->
+                ": %s had promised %s"
+                    .formatted(rejections.votes().size() == 1 ? "it" : "they", ballots))
+            .orElse("");
   }
 
   /** Names the promises that the rejections rest on; empty if an acceptor has none. */
-  private String promisedSuffix(List<Vote> rejections) {
+  private Optional<String> preemptingBallots(List<Vote> rejections) {
     Set<Integer> promised = new TreeSet<>();
     for (Vote vote : rejections) {
       OptionalInt highest =
@@ -248,17 +265,14 @@ final class PhaseCaptions {
               .filter(vote::isPreemptedBy)
               .max();
       if (highest.isEmpty()) {
-        return "";
+        return Optional.empty();
       }
       promised.add(highest.getAsInt());
     }
-    return ": %s promised %s"
-        .formatted(
-            rejections.size() == 1 ? "it had" : "they had",
-            promised.size() == 1
-                ? "ballot " + promised.iterator().next()
-                : "ballots "
-                    + Phrases.joinWithAnd(promised.stream().map(String::valueOf).toList()));
+    return Optional.of(
+        promised.size() == 1
+            ? "ballot " + promised.iterator().next()
+            : "ballots " + Phrases.joinWithAnd(promised.stream().map(String::valueOf).toList()));
   }
 
   /** Says how long a single straggler's request took. */

@@ -164,8 +164,10 @@ record ReplyCaptions(Timeline run) {
           "%s to %s %s"
               .formatted(subject, addressee, isSingle ? describeLoss(first, run) : "are lost");
       case LATE ->
-          "%s %s too late: %s no longer waits for %s"
-              .formatted(subject, verb, receiver, isSingle ? "it" : "them");
+          addressee.equals(receiver)
+              ? "%s %s too late: %s no longer waits for %s"
+                  .formatted(subject, verb, receiver, isSingle ? "it" : "them")
+              : "%s to %s %s too late".formatted(subject, addressee, verb);
       case DEAD ->
           "%s %s lost, because %s has %s"
               .formatted(
