@@ -1,21 +1,24 @@
 package paxoslab.visualizer.chapters;
 
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.RequestedOperation;
 import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
+import paxoslab.visualizer.playback.state.ShardAssignments;
+import paxoslab.visualizer.playback.state.ShardHistory;
 import paxoslab.wire.Value;
 
 /**
@@ -46,7 +49,8 @@ final class ChapterCauses {
         .or(this::oldRequests)
         .or(proposers::refusal)
         .or(new CrashLosses(run, chapter)::describe)
-        .or(proposers::adoption);
+        .or(proposers::adoption)
+        .or(this::outdatedMove);
   }
 
   /** Says who ended the previous leader's time, unless that leader has crashed. */
@@ -93,6 +97,28 @@ final class ChapterCauses {
             : ", and raised the %s without winning".formatted(asked.epochName()));
   }
 
+  /** Explains why shards move to a group to which they are no longer assigned. */
+  private Optional<String> outdatedMove() {
+    List<StateChange.Moved> moves = chapter.changes(StateChange.Moved.class);
+    if (moves.isEmpty()) {
+      return Optional.empty();
+    }
+    ShardHistory.Move move = moves.getLast().move();
+    String receiver = ShardHistory.ofGroups(run).groups().get(move.to()).name();
+    List<ShardAssignments.Assignment> known =
+        ShardAssignments.of(run).all().reversed().stream()
+            .filter(assignment -> assignment.event() <= chapter.span().last())
+            .toList();
+    return known.stream()
+        .filter(assignment ->
+            move.shards().stream().allMatch(shard -> assignment.gives(shard, receiver)))
+        .findFirst()
+        .filter(followed -> !followed.equals(known.getFirst()))
+        .map(followed ->
+            "the groups are still carrying out %s, and get to %s afterwards"
+                .formatted(followed.name(), known.getFirst().name()));
+  }
+
   /** Says that requests arrive which left a second or more before. */
   private Optional<String> oldRequests() {
     List<Arrow> old =
@@ -129,7 +155,7 @@ final class ChapterCauses {
                 : ", and " + rejected + (rejected == 1 ? " is" : " are") + " rejected";
     return Optional.of(
         "%d old %s arrive, up to %s late%s"
-            .formatted(old.size(), MessageFaults.nameOf(old, run), VirtualTime.format(age), fate));
+            .formatted(old.size(), MessageNames.of(old, run), VirtualTime.format(age), fate));
   }
 
   /** Says that the newly chosen entries hold operations which are in the log already. */
@@ -138,30 +164,28 @@ final class ChapterCauses {
     if (own.isEmpty() || !run.hasClients() || run.isPaxosAlone()) {
       return Optional.empty();
     }
-    Set<Object> earlier = new HashSet<>();
-    int repeats = 0;
+    Map<Object, Integer> firstPositions = new HashMap<>();
+    NavigableMap<Integer, Integer> repeats = new TreeMap<>();
     for (StateChange change : history) {
       if (change instanceof StateChange.Chosen chosen) {
         List<?> operations = operationsOf(chosen);
-        boolean isRepeat = !operations.isEmpty() && earlier.containsAll(operations);
-        repeats += isRepeat && chapter.span().contains(chosen.event()) ? 1 : 0;
-        earlier.addAll(operations);
+        if (!operations.isEmpty()
+            && firstPositions.keySet().containsAll(operations)
+            && chapter.span().contains(chosen.event())) {
+          repeats.put(chosen.position(), firstPositions.get(operations.getFirst()));
+        }
+        operations.forEach(operation -> firstPositions.putIfAbsent(operation, chosen.position()));
       }
     }
-    if (repeats == 0) {
+    if (repeats.isEmpty()) {
       return Optional.empty();
     }
-    String plural = Protocol.of(run).logTerms().orElseThrow().pluralName();
-    String subject =
-        repeats < own.size()
-            ? repeats + " of the new " + plural
-            : repeats == 1 ? "it" : "all these " + plural;
+    String subject = PositionNames.of(List.copyOf(repeats.keySet()), run);
     return Optional.of(
-        subject
-            + (repeats == 1
-                ? " repeats a client's request that is"
-                : " repeat clients' requests that are")
-            + " already in the log");
+        repeats.size() == 1
+            ? "%s holds a client's retry of the request in %s"
+                .formatted(subject, PositionNames.of(List.copyOf(repeats.values()), run))
+            : subject + " hold clients' retries of requests that are already in the log");
   }
 
   private List<?> operationsOf(StateChange.Chosen chosen) {

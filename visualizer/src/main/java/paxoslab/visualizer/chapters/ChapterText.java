@@ -1,5 +1,7 @@
 package paxoslab.visualizer.chapters;
 
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +29,8 @@ public record ChapterText(
   /** The sentence has a further clause only if it then still fits one line of a slide. */
   private static final int MAX_LENGTH = 72;
 
+  private static final Duration LONG_CHAPTER = Duration.ofSeconds(20);
+
   static ChapterText of(
       Chapter chapter, List<Chapter> chapters, Timeline run, List<FaultPeriod> periods) {
     FaultClauses faults = new FaultClauses(run, chapter, periods);
@@ -38,12 +42,12 @@ public record ChapterText(
     boolean isAboutRivals =
         progress.filter(clause -> clause.topic() == Clause.Topic.RIVALRY).isPresent();
     Optional<String> cause =
-        new ChapterCauses(run, chapter, chapters)
-            .best()
+        takeCatchUp(remainder, faults)
+            .or(new ChapterCauses(run, chapter, chapters)::best)
             .or(waiting::beforeElection)
             .or(faults::sequence)
             .or(() -> waiting.messageUnderWay().filter(_ -> isAboutRivals))
-            .or(() -> takeStateClause(remainder))
+            .or(() -> takeStateClause(remainder, progress))
             .or(() ->
                 clauses
                     .answersToScript()
@@ -54,10 +58,27 @@ public record ChapterText(
     cause.flatMap(_ -> messages).ifPresent(rest::add);
     return new ChapterText(
         Wording.asHeadline(faults.surround(progress.map(Clause::text))),
-        cause.or(() -> messages).map(Wording::asHeadline),
+        cause
+            .or(() ->
+                messages.map(text ->
+                    duration(chapter, run).map(time -> "over " + time + ", ").orElse("") + text))
+            .or(() -> duration(chapter, run).map("this takes "::concat))
+            .map(Wording::asHeadline),
         List.copyOf(rest),
         progress.map(Clause::positions).orElse(List.of()),
         isAboutRivals);
+  }
+
+  /** The length of a chapter that takes far longer than messages and timeouts do. */
+  private static Optional<String> duration(Chapter chapter, Timeline run) {
+    Duration length =
+        Duration.of(
+            run.time(chapter.span().last()) - run.time(chapter.span().first()), ChronoUnit.MICROS);
+    if (length.compareTo(LONG_CHAPTER) < 0) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        length.toMinutes() < 2 ? length.toSeconds() + " seconds" : length.toMinutes() + " minutes");
   }
 
   /** Chooses the sentence's clause about anything but faults, and removes what it tells. */
@@ -74,7 +95,7 @@ public record ChapterText(
       }
     }
     Clause main = clauses.removeFirst();
-    if (clauses.isEmpty() || clauses.getFirst().topic() != Clause.Topic.STATE) {
+    if (clauses.isEmpty() || !clauses.getFirst().changesState()) {
       return Optional.of(main);
     }
     Clause both = main.and(clauses.getFirst());
@@ -85,15 +106,27 @@ public record ChapterText(
     return Optional.of(both);
   }
 
+  /** A log that fills at once would otherwise be a riddle. */
+  private static Optional<String> takeCatchUp(List<Clause> clauses, FaultClauses faults) {
+    Optional<Clause> catchUp =
+        clauses.stream()
+            .filter(
+                clause -> clause.topic() == Clause.Topic.CATCH_UP && faults.sequence().isEmpty())
+            .findFirst();
+    catchUp.ifPresent(clauses::remove);
+    return catchUp.map(Clause::text);
+  }
+
   /** A change of the servers' state is on the slide, so it needs more than the footer. */
-  private static Optional<String> takeStateClause(List<Clause> clauses) {
+  private static Optional<String> takeStateClause(List<Clause> clauses, Optional<Clause> told) {
     Optional<Clause> visible =
         clauses.stream()
-            .filter(clause ->
-                clause.topic() == Clause.Topic.STATE || clause.topic() == Clause.Topic.CLEAN_UP)
+            .filter(clause -> clause.changesState() || clause.topic() == Clause.Topic.CLEAN_UP)
             .findFirst();
     visible.ifPresent(clauses::remove);
-    return visible.map(Clause::text);
+    return visible.map(clause ->
+        (told.isPresent() && told.get().event() < clause.event() ? "after that, " : "")
+            + clause.text());
   }
 
   /** A completed operation. A sharded service's numbers would mean nothing without its handout. */

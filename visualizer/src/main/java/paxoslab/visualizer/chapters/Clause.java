@@ -13,6 +13,8 @@ record Clause(String text, Topic topic, int event, List<Integer> positions) {
   enum Topic {
     /** The servers' state advances, as when a value is chosen or a leader elected. */
     STATE,
+    /** A server gets what a fault has made it miss. */
+    CATCH_UP,
     /** Clients get results, which mostly repeats that. */
     RESULTS,
     /** Proposers or clients are held up. */
@@ -23,7 +25,11 @@ record Clause(String text, Topic topic, int event, List<Integer> positions) {
 
   /** True if it brings a client or a proposer nearer to its result. */
   boolean advances() {
-    return topic == Topic.STATE || topic == Topic.RESULTS;
+    return changesState() || topic == Topic.RESULTS;
+  }
+
+  boolean changesState() {
+    return topic == Topic.STATE || topic == Topic.CATCH_UP;
   }
 
   /** Both clauses, in the order of their events. */

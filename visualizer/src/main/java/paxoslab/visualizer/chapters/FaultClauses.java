@@ -85,6 +85,10 @@ final class FaultClauses {
     if (repeats(begun) || repeats(ended)) {
       return List.of();
     }
+    Optional<String> shift = shiftOfPartition(ended, begun);
+    if (shift.isPresent()) {
+      return List.of(shift.get());
+    }
     ended.removeIf(fault -> isReplaced(fault, begun));
     List<InjectedFault> brief = ended.stream().filter(begun::contains).toList();
     ended.removeIf(fault -> brief.contains(fault) || isMoot(fault, changes.getFirst().event() - 1));
@@ -94,6 +98,20 @@ final class FaultClauses {
     clauses.addAll(tell(FaultKind.Stage.BEGINS, begun));
     clauses.addAll(tell(FaultKind.Stage.BEGINS_AND_ENDS, brief));
     return clauses;
+  }
+
+  /** Tells only the difference, if all that happens is that one partition replaces another. */
+  private Optional<String> shiftOfPartition(List<InjectedFault> ended, List<InjectedFault> begun) {
+    if (ended.size() == 1
+        && begun.size() == 1
+        && ended.getFirst() instanceof InjectedFault.CutLinks before
+        && begun.getFirst() instanceof InjectedFault.CutLinks after
+        && !before.isOneWay()
+        && !after.isOneWay()
+        && run.time(run.endOf(before)) == run.time(run.startOf(after))) {
+      return new PartitionSides(after, run).describeChangeFrom(new PartitionSides(before, run));
+    }
+    return Optional.empty();
   }
 
   /** True for two partitions, or two like faults of one node, which a list of names would hide. */

@@ -1,10 +1,8 @@
 package paxoslab.visualizer.chapters;
 
-import java.util.Comparator;
 import java.util.List;
 import paxoslab.topology.InjectedFault;
 import paxoslab.trace.NetworkCut;
-import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 
 /** The kinds of lasting faults, with the words for them. */
@@ -71,7 +69,7 @@ enum FaultKind {
       case PARTITION ->
           switch (stage) {
             case BEGINS, HOLDS ->
-                sides(Cut.of((InjectedFault.CutLinks) faults.getLast(), run), run);
+                new PartitionSides((InjectedFault.CutLinks) faults.getLast(), run).describe();
             case ENDS -> "the partition heals";
             case BEGINS_AND_ENDS -> "the network splits and heals";
           };
@@ -91,33 +89,5 @@ enum FaultKind {
 
   private static String link(int from, int to, Timeline run) {
     return "the link from " + run.laneName(from) + " to " + run.laneName(to);
-  }
-
-  /** Names the servers of the smaller side, and the clients only if they alone are cut off. */
-  private static String sides(Cut cut, Timeline run) {
-    List<List<Integer>> serversBySide =
-        cut.allSides(run).stream()
-            .map(side -> side.stream().filter(lane -> !run.isClient(lane)).toList())
-            .filter(side -> !side.isEmpty())
-            .sorted(Comparator.comparingInt(List::size))
-            .toList();
-    if (serversBySide.size() > 2
-        || (serversBySide.size() == 2
-            && serversBySide.getFirst().size() == serversBySide.getLast().size())) {
-      return serversBySide.size() == 2
-          ? "the network is split in half"
-          : "the network is split into " + serversBySide.size() + " parts";
-    }
-    List<Integer> cutOff =
-        serversBySide.size() == 2
-            ? serversBySide.getFirst()
-            : cut.allSides(run).stream()
-                .filter(side -> side.stream().allMatch(run::isClient))
-                .flatMap(List::stream)
-                .toList();
-    if (cutOff.isEmpty()) {
-      return "the network is cut";
-    }
-    return NodeNames.of(cutOff, run) + (cutOff.size() == 1 ? " is" : " are") + " cut off";
   }
 }

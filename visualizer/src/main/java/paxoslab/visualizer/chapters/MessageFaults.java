@@ -60,43 +60,31 @@ record MessageFaults(List<Arrow> lost, int duplicated, int late) {
         && arrivingAt(arrival, run).anyMatch(request -> request.copy() || isLate(request, run));
   }
 
-  /** Such as {@code 6 messages are lost and 2 messages are duplicated}; empty if there are none. */
+  /** Such as {@code 6 messages are lost and 2 duplicates arrive}; empty if there are none. */
   Optional<String> describe(Timeline run) {
     List<String> counts = new ArrayList<>();
     if (!lost.isEmpty()) {
+      // A partition loses messages too, and they aren't counted here.
+      String where =
+          lost.stream().anyMatch(message -> run.faultsAfter(message.end()).hasNetworkFault())
+              ? " on open links"
+              : "";
       String count = lost.size() == 1 ? "one" : String.format(Locale.ROOT, "%,d", lost.size());
-      counts.add(count + " " + nameOf(lost, run) + (lost.size() == 1 ? " is lost" : " are lost"));
+      counts.add(
+          count
+              + " "
+              + MessageNames.of(lost, run)
+              + (lost.size() == 1 ? " is lost" : " are lost")
+              + where);
     }
-    addCount(counts, duplicated, "duplicated");
-    addCount(counts, late, "delayed past the timeout");
+    if (duplicated > 0) {
+      counts.add(
+          Phrases.count(duplicated, "duplicate") + (duplicated == 1 ? " arrives" : " arrive"));
+    }
+    if (late > 0) {
+      counts.add(
+          Phrases.count(late, "message") + (late == 1 ? " arrives" : " arrive") + " too late");
+    }
     return counts.isEmpty() ? Optional.empty() : Optional.of(Phrases.joinWithAnd(counts));
-  }
-
-  private static void addCount(List<String> counts, int count, String adjective) {
-    if (count > 0) {
-      counts.add(Phrases.count(count, "message") + (count == 1 ? " is " : " are ") + adjective);
-    }
-  }
-
-  /** What some messages have in common, as in {@code replies to c0}; else just "messages". */
-  static String nameOf(List<Arrow> messages, Timeline run) {
-    Arrow first = messages.getFirst();
-    boolean isOne = messages.size() == 1;
-    String noun = "messages";
-    if (messages.stream().allMatch(message -> message.kind() == first.kind())) {
-      noun =
-          switch (first.kind()) {
-            case REQUEST -> isOne ? "request" : "requests";
-            case REPLY -> isOne ? "reply" : "replies";
-          };
-    }
-    List<Integer> senders = messages.stream().map(Arrow::from).distinct().toList();
-    List<Integer> receivers = messages.stream().map(Arrow::to).distinct().toList();
-    if (senders.size() > 1 && receivers.size() > 1) {
-      return "messages";
-    }
-    return noun
-        + (senders.size() > 2 ? "" : " from " + NodeNames.of(senders, run))
-        + (receivers.size() > 2 ? "" : " to " + NodeNames.of(receivers, run));
   }
 }

@@ -27,9 +27,6 @@ import paxoslab.visualizer.playback.state.ViolationObjects;
 
 /** Words a chapter's changes other than faults, with one clause for each kind. */
 final class ProgressClauses {
-  /** A longer list of positions is only counted. */
-  private static final int MAX_LISTED = 3;
-
   private final Timeline run;
   private final Chapter chapter;
 
@@ -49,7 +46,7 @@ final class ProgressClauses {
             tell(StateChange.Elected.class, Topic.STATE, this::elections),
             tell(StateChange.Chosen.class, Topic.STATE, this::choices),
             tell(StateChange.Overwritten.class, Topic.STATE, this::overwrites),
-            tell(StateChange.CaughtUp.class, Topic.STATE, this::catchUps),
+            tell(StateChange.CaughtUp.class, Topic.CATCH_UP, this::catchUps),
             tell(StateChange.Completed.class, Topic.RESULTS, this::operations),
             tell(StateChange.Preempted.class, Topic.RIVALRY, this::preemptions),
             tell(StateChange.Forgotten.class, Topic.CLEAN_UP, this::forgetting),
@@ -156,7 +153,7 @@ final class ProgressClauses {
           + " is chosen"
           + terms.positionSuffix(only.position());
     }
-    return positions(changes.stream().map(StateChange.Chosen::position).toList())
+    return PositionNames.of(changes.stream().map(StateChange.Chosen::position).toList(), run)
         + (changes.size() == 1 ? " is " : " are ")
         + terms.chosenLabel();
   }
@@ -164,25 +161,6 @@ final class ProgressClauses {
   static @Nullable Object chosenValue(StateChange.Chosen change, Timeline run) {
     AcceptArgs accepted = Votes.of(run).choices(change.position()).get(change.event());
     return accepted == null ? run.matter().value(change.event()) : accepted.v();
-  }
-
-  /** Such as {@code instances 12 to 40}, or {@code 9 slots between 3 and 20}. */
-  private String positions(List<Integer> positions) {
-    LogTerms terms = Protocol.of(run).logTerms().orElseThrow();
-    List<Integer> numbers =
-        positions.stream().sorted().map(position -> position + terms.firstPosition()).toList();
-
-    if (numbers.size() == 1) {
-      return terms.describePosition(positions.getFirst());
-    }
-    String plural = terms.pluralName();
-    if (numbers.size() > 2 && numbers.getLast() - numbers.getFirst() + 1 == numbers.size()) {
-      return "%s %d to %d".formatted(plural, numbers.getFirst(), numbers.getLast());
-    }
-    return numbers.size() <= MAX_LISTED
-        ? plural + " " + Phrases.joinWithAnd(numbers.stream().map(String::valueOf).toList())
-        : "%d %s between %d and %d"
-            .formatted(numbers.size(), plural, numbers.getFirst(), numbers.getLast());
   }
 
   /** A clause on the peers that learn values which were chosen in earlier chapters. */
@@ -199,7 +177,9 @@ final class ProgressClauses {
     List<Integer> instances = events.stream().map(acceptors::instance).distinct().toList();
     long learners = events.stream().map(run::lane).distinct().count();
     String learned =
-        learners * instances.size() == events.size() ? positions(instances) : "earlier decisions";
+        learners * instances.size() == events.size()
+            ? PositionNames.of(instances, run)
+            : "earlier decisions";
     String text = subject(events.stream().map(run::lane), "learns", "learn") + " " + learned;
     return Optional.of(
         new Clause(text, Topic.STATE, events.getLast(), List.of(instances.getLast())));
@@ -244,7 +224,13 @@ final class ProgressClauses {
     List<Integer> missed = changes.getFirst().positions();
     boolean areAlike = changes.stream().allMatch(change -> change.positions().equals(missed));
     boolean hasPositions = !Protocol.of(run).logTerms().orElseThrow().positionName().isEmpty();
-    return areAlike && hasPositions ? clause + " on " + positions(missed) : clause;
+    boolean bySnapshot =
+        changes.stream()
+            .allMatch(
+                change -> StateChangeFinder.extendsSnapshot(change.event(), change.server(), run));
+    return clause
+        + (areAlike && hasPositions ? " on " + PositionNames.of(missed, run) : "")
+        + (bySnapshot ? ", from a snapshot" : "");
   }
 
   private String operations(List<StateChange.Completed> changes) {
@@ -293,10 +279,18 @@ final class ProgressClauses {
   }
 
   private String forgetting(List<StateChange.Forgotten> changes) {
+    int before =
+        earlier.stream()
+            .flatMap(one -> one.changes(StateChange.Forgotten.class).stream())
+            .mapToInt(StateChange.Forgotten::min)
+            .max()
+            .orElse(0);
     int highest = changes.getLast().min() - 1;
-    return NodeNames.of(run.peerLanes(), run)
-        + " have forgotten "
-        + (highest == 0 ? "instance 0" : "instances 0 to " + highest);
+    return subject(run.peerLanes().stream(), "forgets", "forget")
+        + " "
+        + (before == highest
+            ? "instance " + highest
+            : "instances %d to %d".formatted(before, highest));
   }
 
   private String snapshots(List<StateChange.Compacted> changes) {

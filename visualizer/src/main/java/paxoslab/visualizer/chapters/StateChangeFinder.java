@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
@@ -100,7 +101,12 @@ final class StateChangeFinder {
     findPaxosChoices();
     addLabLogChanges();
     chosenAt.forEach((position, event) -> changes.add(new StateChange.Chosen(event, position)));
-    changes.addAll(new CatchUpFinder(run, chosenAt).find(faults));
+    List<StateChange.CaughtUp> catchUps = new CatchUpFinder(run, chosenAt).find(faults);
+    // A snapshot that a server is given isn't one that it makes.
+    Set<Integer> installs = catchUps.stream().map(StateChange::event).collect(Collectors.toSet());
+    changes.removeIf(
+        change -> change instanceof StateChange.Compacted && installs.contains(change.event()));
+    changes.addAll(catchUps);
     addPreemptions();
     addForgetting();
   }
@@ -138,13 +144,18 @@ final class StateChangeFinder {
           chosenAt.put(position, event);
         }
       }
-      if (protocol.snapshotLength(event, server) > protocol.snapshotLength(event - 1, server)) {
+      if (extendsSnapshot(event, server, run)) {
         changes.add(new StateChange.Compacted(event, server));
       } else if (!table.log().hasSlots()
           && table.log().updateAt(event, server).action() == LogHistory.Action.REPLACES) {
         changes.add(new StateChange.Overwritten(event, server));
       }
     }
+  }
+
+  static boolean extendsSnapshot(int event, int server, Timeline run) {
+    Protocol protocol = Protocol.of(run);
+    return protocol.snapshotLength(event, server) > protocol.snapshotLength(event - 1, server);
   }
 
   private void addPreemptions() {

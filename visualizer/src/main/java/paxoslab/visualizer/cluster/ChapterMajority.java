@@ -80,7 +80,7 @@ record ChapterMajority(Timeline run, Chapter chapter, Theme theme) {
                   votes.index(),
                   theme.decided(),
                   claim,
-                  "accepted it" + (run.hasBallots() ? " at ballot " + votes.ballot() : "")));
+                  "accepted it first" + (run.hasBallots() ? ", at ballot " + votes.ballot() : "")));
     }
     // A term and an index identify an entry, whereas a retried command may be in two of them.
     int term =

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import paxoslab.topology.ActiveFaults;
-import paxoslab.trace.Finding;
 import paxoslab.trace.Header;
 import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.chapters.Chapter;
@@ -21,7 +20,6 @@ import paxoslab.visualizer.drawing.canvas.TextMeasure;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Timeline;
-import paxoslab.visualizer.playback.narration.Evidence;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Operations;
@@ -85,12 +83,6 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
         .ifPresent(found -> found.band().draw(ring, pen, /* layer= */ 0));
     drawGroupTitles(ring, pen);
     servers.drawServersAtRest();
-    failure()
-        .map(Finding::peer)
-        .filter(ring::hasNode)
-        .ifPresent(peer ->
-            pen.ring(
-                ring.centreOf(peer), ring.radius(peer) + 7, /* width= */ 5, pen.theme.violation()));
     return new Drawing(frame.width(), frame.height(), frame.theme().ground(), pen.marks);
   }
 
@@ -114,9 +106,8 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
     return RunChapters.of(run).text(chapter);
   }
 
-  /** The violation that ends the run, on the last chapter's slide. */
-  private Optional<Finding> failure() {
-    return run.trace().failure().filter(_ -> last() == run.size() - 1);
+  private boolean endsInFailure() {
+    return run.trace().failure().isPresent() && last() == run.size() - 1;
   }
 
   private void drawGroupTitles(Ring ring, Pen pen) {
@@ -128,15 +119,15 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
     }
   }
 
-  /** A line below the sentence: how the test fails, or else what explains the chapter. */
+  /** A line below the sentence: that the test fails, or else what explains the chapter. */
   private void drawRemark(Box area, Pen pen) {
-    Optional<String> verdict =
-        failure().map(violation -> "Then the test fails: " + Evidence.of(violation, run).verdict());
-    int ink = verdict.isPresent() ? pen.theme.violation() : pen.theme.second();
+    // The proof says how. Here that would be about something which the slide doesn't show.
+    String remark =
+        endsInFailure() ? "Then the test fails; the proof follows" : text().remark().orElse("");
+    int ink = endsInFailure() ? pen.theme.violation() : pen.theme.second();
     Point at = new Point(area.x(), area.y() + REMARK_LINE_HEIGHT / 2);
     int maxLines = (int) (area.height() / REMARK_LINE_HEIGHT);
-    for (String line :
-        pen.wrap(verdict.or(text()::remark).orElse(""), REMARK_FONT, area.width(), maxLines)) {
+    for (String line : pen.wrap(remark, REMARK_FONT, area.width(), maxLines)) {
       pen.text(line, at, REMARK_FONT, ink, Pen.LEFT);
       at = at.plus(0, REMARK_LINE_HEIGHT);
     }
@@ -264,7 +255,7 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
             + " to "
             + VirtualTime.formatPrecise(run.time(last())));
     facts.addAll(text().remainder());
-    failure().flatMap(_ -> text().remark()).ifPresent(facts::add);
+    text().remark().filter(_ -> endsInFailure()).ifPresent(facts::add);
     String text = String.join(" · ", facts);
     Font font = pen.width(text, Pen.TEXT) <= maxLines * width ? Pen.TEXT : Pen.SMALL;
     Point at = topLeft.plus(0, FOOTER_LINE_HEIGHT / 2);

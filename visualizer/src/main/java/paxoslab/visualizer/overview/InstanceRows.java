@@ -88,6 +88,9 @@ final class InstanceRows {
     if (forgottenAt.size() == peers) {
       end = Collections.max(forgottenAt);
       items.add(RowItem.moment(Kind.FORGOTTEN, end));
+      int forgotten = end;
+      items.replaceAll(item ->
+          item.start() > forgotten ? RowItem.moment(Kind.IGNORED_START, item.start()) : item);
     } else if (!forgottenAt.isEmpty()) {
       items.add(RowItem.moment(Kind.FORGOTTEN_BY_SOME, Collections.min(forgottenAt)));
     }

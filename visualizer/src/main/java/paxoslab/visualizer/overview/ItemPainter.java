@@ -28,6 +28,8 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
     Box bar = bar(box);
     switch (kind) {
       case START -> sketch.box(Box.around(centre, sketch.px(10), sketch.px(10)), 1.5, theme.text());
+      case IGNORED_START ->
+          sketch.frame(Box.around(centre, sketch.px(10), sketch.px(10)), 1.2, 0, theme.muted());
       case UNLEARNED ->
           sketch.box(Box.around(centre, box.width(), sketch.px(6)), 0, theme.prepare());
       case KEPT ->
@@ -56,6 +58,7 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
       case FOLLOWER -> sketch.box(bar, 3, theme.faint(palette.termInk(epoch), 0.22));
       case FAILURE -> sketch.diamond(centre, sketch.px(11), theme.violation());
       case OPERATION, PARTITION, CLOGGED, ASSIGNED -> sketch.box(bar, 3, theme.lane());
+      case READ -> sketch.box(bar, 3, theme.faint(theme.prepare(), 0.4));
       case CHAPTER -> sketch.box(bar, 3, theme.text());
       case HELD -> sketch.box(bar, 3, theme.ownership());
       case UNFINISHED -> outline(bar, theme.now(), 4);

@@ -69,7 +69,7 @@ final class NodeRows {
           Kind.UNFINISHED, operation.call(), run.size() - 1, call, operation.verb());
     }
     return RowItem.period(
-        Kind.OPERATION,
+        operation.isRead() ? Kind.READ : Kind.OPERATION,
         operation.call(),
         operation.result(),
         ChapterText.labelOf(operation, run),

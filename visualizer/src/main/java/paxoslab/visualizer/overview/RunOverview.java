@@ -109,7 +109,8 @@ public final class RunOverview {
       addCount(facts, Kind.FORGOTTEN, Kind.FORGOTTEN.legend);
     } else if (clients > 0) {
       facts.add(Phrases.count(clients, "client"));
-      facts.add(Phrases.count(counts.getOrDefault(Kind.OPERATION, 0), "completed operation"));
+      int completed = counts.getOrDefault(Kind.OPERATION, 0) + counts.getOrDefault(Kind.READ, 0);
+      facts.add(Phrases.count(completed, "completed operation"));
       addCount(facts, Kind.UNFINISHED, Kind.UNFINISHED.legend);
     }
     return "The whole run: "

@@ -12,7 +12,7 @@ import paxoslab.visualizer.playback.state.ShardHistory;
 
 /**
  * Builds the rows of a sharded service: the assignments and each group's shards over time, and then
- * its replies to clients. Empty rows are left out.
+ * its dropped replies to clients. Empty rows are left out.
  */
 final class ShardRows {
   private ShardRows() {}
@@ -30,6 +30,7 @@ final class ShardRows {
           IntStream.range(0, run.size())
               .filter(index -> run.answersClient(index) && group.nodes().contains(run.lane(index)))
               .mapToObj(index -> NodeRows.reply(index, run))
+              .filter(reply -> reply.kind() == RowItem.Kind.DROPPED_REPLY)
               .toList();
       rows.add(
           new OverviewRow(GroupLanes.titleOf(group, run) + " replies", -1, replies, List.of()));

@@ -90,7 +90,14 @@ class RunOverviewTest {
     checkDropsLieInFaults(overview, run);
     assertThat(
             overview.rows.stream()
-                .mapToInt(row -> row.items(Kind.START, Kind.OPERATION, Kind.UNFINISHED).size())
+                .mapToInt(row ->
+                    row.items(
+                            Kind.START,
+                            Kind.IGNORED_START,
+                            Kind.OPERATION,
+                            Kind.READ,
+                            Kind.UNFINISHED)
+                        .size())
                 .sum())
         .isEqualTo(
             where(
@@ -112,7 +119,7 @@ class RunOverviewTest {
 
   private static void checkInstance(OverviewRow row, Timeline run) {
     int seq = row.instance();
-    assertThat(row.items(Kind.START))
+    assertThat(row.items(Kind.START, Kind.IGNORED_START))
         .extracting(RowItem::start)
         .isEqualTo(
             where(run, event -> event instanceof TraceEvent.Start call && call.seq() == seq));
@@ -161,7 +168,7 @@ class RunOverviewTest {
       boolean isDropped = ends.stream().anyMatch(TraceEvent.Drop.class::isInstance);
       assertThat(reply.kind() == Kind.DROPPED_REPLY).isEqualTo(isDropped && !arrives);
     }
-    assertThat(row.items(Kind.OPERATION))
+    assertThat(row.items(Kind.OPERATION, Kind.READ))
         .extracting(RowItem::end)
         .isEqualTo(
             where(

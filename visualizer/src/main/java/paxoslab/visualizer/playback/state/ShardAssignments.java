@@ -31,6 +31,11 @@ public final class ShardAssignments {
    * @param changed the shards whose group differs from the assignment before
    */
   public record Assignment(int event, String name, List<String> owners, List<Integer> changed) {
+    /** False for a number that is no shard's, which a buggy server may send. */
+    public boolean gives(int shard, String group) {
+      return shard >= 0 && shard < owners.size() && owners.get(shard).equals(group);
+    }
+
     /** The groups that get further shards. */
     public List<String> receivers() {
       return changed.stream().map(owners::get).distinct().sorted().toList();

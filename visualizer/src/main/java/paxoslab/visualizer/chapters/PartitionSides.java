@@ -1,0 +1,78 @@
+package paxoslab.visualizer.chapters;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import paxoslab.topology.InjectedFault;
+import paxoslab.visualizer.playback.Cut;
+import paxoslab.visualizer.playback.GroupLanes;
+import paxoslab.visualizer.playback.Timeline;
+
+/** Words a partition by the nodes that it cuts off from most servers. */
+final class PartitionSides {
+  private final Timeline run;
+
+  /** The sides, from the one with the most servers to those with clients only. */
+  private final List<List<Integer>> sides;
+
+  PartitionSides(InjectedFault.CutLinks partition, Timeline run) {
+    this.run = run;
+    this.sides =
+        Cut.of(partition, run).allSides(run).stream()
+            .sorted(Comparator.comparingInt(side -> -serversOf(side).size()))
+            .toList();
+  }
+
+  /** Names the servers of the smaller side, and the clients only if they alone are cut off. */
+  String describe() {
+    long withServers = sides.stream().filter(side -> !serversOf(side).isEmpty()).count();
+    if (!hasMainSide()) {
+      return withServers == 2
+          ? "the network is split in half"
+          : "the network is split into " + withServers + " parts";
+    }
+    List<Integer> named = withServers == 2 ? serversOf(sides.get(1)) : cutOff();
+    return named.isEmpty() ? "the network is cut" : clause(named, "cut off");
+  }
+
+  /** What it changes, if it replaces a partition and keeps some of its nodes cut off. */
+  Optional<String> describeChangeFrom(PartitionSides earlier) {
+    if (!hasMainSide() || !earlier.hasMainSide()) {
+      return Optional.empty();
+    }
+    List<Integer> added = without(cutOff(), earlier.cutOff());
+    List<Integer> back = without(earlier.cutOff(), cutOff());
+    if (added.equals(cutOff()) || added.isEmpty() == back.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(back.isEmpty() ? clause(added, "cut off too") : clause(back, "reconnected"));
+  }
+
+  private boolean hasMainSide() {
+    List<Integer> sizes =
+        sides.stream().map(side -> serversOf(side).size()).filter(size -> size > 0).toList();
+    return sizes.size() < 2 || (sizes.size() == 2 && sizes.getFirst() > sizes.getLast());
+  }
+
+  private List<Integer> cutOff() {
+    return sides.stream().skip(1).flatMap(List::stream).sorted().toList();
+  }
+
+  private List<Integer> serversOf(List<Integer> nodes) {
+    return nodes.stream().filter(node -> !run.isClient(node)).sorted().toList();
+  }
+
+  private static List<Integer> without(List<Integer> nodes, List<Integer> others) {
+    return nodes.stream().filter(node -> !others.contains(node)).toList();
+  }
+
+  /** Of servers and clients together, the servers are named. */
+  private String clause(List<Integer> nodes, String state) {
+    List<Integer> named = serversOf(nodes).isEmpty() ? nodes : serversOf(nodes);
+    return run.group(named.getFirst())
+            .filter(group -> group.nodes().equals(named) && named.size() > 1)
+            .map(group -> GroupLanes.titleOf(group, run) + " is ")
+            .orElseGet(() -> NodeNames.of(named, run) + (named.size() == 1 ? " is " : " are "))
+        + state;
+  }
+}
