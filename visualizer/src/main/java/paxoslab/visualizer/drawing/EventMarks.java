@@ -517,8 +517,8 @@ final class EventMarks extends DiagramPainter {
             .flatMap(waited -> timeline.run().request(waited).stream())
             .map(TraceEvent.Send::to)
             .sorted()
+            .map(view::name)
             .distinct()
-            .map(timeline::laneName)
             .toList();
     String names =
         silent.size() <= Wording.MAX_NAMES ? String.join(", ", silent) : silent.size() + " peers";
