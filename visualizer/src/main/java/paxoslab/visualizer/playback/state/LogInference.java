@@ -1,10 +1,12 @@
 package paxoslab.visualizer.playback.state;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +19,9 @@ import paxoslab.wire.Value;
 /**
  * Fills a {@link LogHistory} from the events of a run, for protocols such as Raft. A trace doesn't
  * show a server's memory, so its log comes from one of two sources. If {@link SavedLogs} recognizes
- * the log in the servers' disk writes, those are used. Otherwise a server is assumed to have the
- * entries that it sends or acknowledges. Commit indexes come from messages, and {@link
- * LeaderCommits} dates a leader's.
+ * the log in the servers' disk writes, and those keep up with the replies, they are used. Otherwise
+ * a server is assumed to have the entries that it sends or acknowledges. Commit indexes come from
+ * messages, and {@link LeaderCommits} dates a leader's.
  *
  * <p>The lab declares which requests carry entries, with a template such as {@code log {entries}
  * after {prevLogIndex}, {leaderCommit} committed}. A <i>scripted</i> server is one that the test
@@ -48,7 +50,7 @@ final class LogInference {
   /** By the type of a snapshot record, the field that counts the entries it covers. */
   private final Map<String, String> snapshotFields;
 
-  /** Reads logs from disk writes; null if the servers don't save them in a recognizable form. */
+  /** Reads logs from disk writes; null if those don't show them. */
   private final @Nullable SavedLogs savedLogs;
 
   /**
@@ -86,7 +88,44 @@ final class LogInference {
     this.savedLogs =
         SavedLogs.of(
                 timeline, entryTypes, value -> snapshotLength(value).isPresent(), sent::contains)
+            .filter(saved -> !lacksAcknowledgedEntries(saved))
             .orElse(null);
+  }
+
+  /**
+   * True if a server acknowledges entries beyond its saved log without a write. It may hold them
+   * only in memory, so the disks don't show the logs.
+   */
+  private boolean lacksAcknowledgedEntries(SavedLogs saved) {
+    ChangingValues<Integer, Integer> lengths = new ChangingValues<>(0);
+    Map<Integer, TreeSet<Long>> writeTimes = new HashMap<>();
+    for (int index = 0; index < timeline.size(); index++) {
+      if (timeline.event(index) instanceof TraceEvent.Disk write
+          && write.op() == TraceEvent.DiskOp.WRITE
+          && saved.name().equals(write.name())) {
+        int length = snapshotLength(write.value()).orElse(0) + saved.entries(write.value()).size();
+        lengths.set(index, write.peer(), length);
+        writeTimes.computeIfAbsent(write.peer(), _ -> new TreeSet<>()).add(write.t());
+      }
+    }
+    for (int index : timeline.where(TraceEvent.Deliver.class::isInstance).stream().toArray()) {
+      int lane = timeline.lane(index);
+      SentEntries sent = entriesIn(timeline.carries(timeline.sent(index)));
+      TraceEvent.Reply reply = timeline.answer(index).orElse(null);
+      if (sent != null
+          && !sent.entries().isEmpty()
+          && reply != null
+          && Replies.isOk(reply.msg())
+          && !timeline.isScripted(timeline.size(), lane)
+          && lengths.at(index, lane) < sent.before() + sent.entries().size()
+          && writeTimes
+              .getOrDefault(lane, new TreeSet<>())
+              .subSet(timeline.time(index), reply.t() + 1)
+              .isEmpty()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** True if a server's log comes from its disk writes. */

@@ -95,6 +95,27 @@ class ServerTableTest {
   }
 
   @Test
+  void aDiskThatLacksAcknowledgedEntriesDoesNotShowTheLog() {
+    write(answer(send(0, ENTRY), true), "log", ENTRY);
+    int unsaved = answer(send(1, entry(1, "b")), true);
+    int crash = events.size();
+    events.add(new TraceEvent.Kill(crash, crash, 0));
+    events.add(new TraceEvent.Restart(crash + 1, crash + 1, 0, /* memory= */ false));
+
+    assertThat(words(unsaved)).containsExactly("a", "b");
+    assertThat(words(crash)).containsExactly("a");
+  }
+
+  @Test
+  void aRepeatedOrRejectedRequestNeedsNoWrite() {
+    write(answer(send(0, ENTRY), true), "log", ENTRY);
+    answer(send(0, ENTRY), true);
+    answer(send(5, ENTRY), false);
+
+    assertThat(ServerTable.of(run(List.of())).isLogFromDisk(0)).isTrue();
+  }
+
+  @Test
   void aScriptedServerDoesNotHaveTheEntriesThatItSends() {
     events.add(new TraceEvent.Scripted(0, 0, List.of("s1")));
     int wrote = write(answer(send(0, ENTRY), true), "log", ENTRY);
