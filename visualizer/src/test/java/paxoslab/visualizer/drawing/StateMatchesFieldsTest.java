@@ -147,6 +147,12 @@ class StateMatchesFieldsTest {
 
   @Tag("nightly")
   @Test
+  void aCrashThatUndoesASnapshotBringsBackTheEntriesThatItReplaced() throws DebugException {
+    Subject.buggy(bug("snapshots/conflicting-tail-survives-a-crash")).check("U12", 91460);
+  }
+
+  @Tag("nightly")
+  @Test
   void aServerThatSkipsAHoleIsNotShownWithItsValue() throws DebugException {
     Subject.buggy(bug("paxos/store-applies-over-holes")).check("N07", 1);
   }

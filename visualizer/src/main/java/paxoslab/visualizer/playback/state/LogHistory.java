@@ -204,6 +204,16 @@ public sealed class LogHistory permits SlotLog {
     snapshotLengths.set(index, lane, Math.max(0, count));
   }
 
+  /** Brings back the entries that a server had before it took a snapshot beyond {@code count}. */
+  void undoSnapshotsAbove(int index, int lane, int count) {
+    int earlier = index;
+    while (earlier >= 0 && snapshotLength(earlier, lane) > count) {
+      earlier--;
+    }
+    set(index, lane, at(earlier, lane));
+    setSnapshot(index, lane, snapshotLength(earlier, lane));
+  }
+
   /** The length of the common prefix of two logs. */
   private static int commonPrefixLength(List<Entry> first, List<Entry> second) {
     int mismatch = Arrays.mismatch(first.toArray(), second.toArray());

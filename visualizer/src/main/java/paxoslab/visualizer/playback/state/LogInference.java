@@ -266,10 +266,13 @@ final class LogInference {
       return; // Keep showing the last known log of a server that never restarts.
     }
     IntStream counts = disk.stream().mapToInt(entry -> snapshotLength(entry.durable()).orElse(0));
-    log.recordSnapshot(index, kill.peer(), counts.max().orElse(0));
+    int snapshot = counts.max().orElse(0);
     if (savedLogs == null) {
+      log.undoSnapshotsAbove(index, kill.peer(), snapshot);
+      log.recordSnapshot(index, kill.peer(), snapshot);
       log.recordCrash(index, kill.peer(), disk);
     } else {
+      log.recordSnapshot(index, kill.peer(), snapshot);
       String name = savedLogs.name();
       var file = disk.stream().filter(entry -> entry.name().equals(name)).findFirst();
       log.replace(
