@@ -281,11 +281,9 @@ final class HandOverLaws {
     now.step("{p} hands over shard %d without that write", write.shard())
         .breaks(
             headline(
-                    "%s handed over shard %d without an acknowledged write",
-                    now.node(), write.shard())
-                .detail(
-                    "it lacks %s, which %s had acknowledged%s",
-                    write.description(), write.moment().node(), timingText)
+                    "%s handed over shard %d without %s",
+                    now.node(), write.shard(), write.description())
+                .detail("%s had acknowledged that write%s", write.moment().node(), timingText)
                 .sentence("%s", describeEarlierHandOver(config, write.shard())),
             proof);
   }
