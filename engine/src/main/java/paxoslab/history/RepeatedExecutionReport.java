@@ -104,7 +104,7 @@ record RepeatedExecutionReport(
     Finding finding =
         diagnosis
             .createViolation(onceRule, wrongOperation, /* blamedRequest= */ null, text, evidence)
-            .saying(text, List.of(new Step(repeated.call().id(), retryText), resultStep()))
+            .saying(text, List.of(new Step(repeated.call().id(), retryText), resultStep(repeated)))
             .headed(diagnosis.describeResult(wrongOperation));
     if (secondExecution != null) {
       finding = finding.shownBy(finding.evidence(), secondExecution.at());
@@ -121,7 +121,7 @@ record RepeatedExecutionReport(
         diagnosis.history.nodeName(repeated.call().peer()) + " retried an operation with a new id";
     return diagnosis
         .createViolation(onceRule, wrongOperation, lastRetry, text, evidence)
-        .saying(text, List.of(new Step(lastRetry.id(), retryText), resultStep()))
+        .saying(text, List.of(new Step(lastRetry.id(), retryText), resultStep(repeated)))
         .headed(headline)
         .because(Cause.RENUMBERED)
         .marking(highlightedEvents(repeated, evidence, lastRetry, wrongOperation.result()));
@@ -134,8 +134,14 @@ record RepeatedExecutionReport(
   }
 
   /** The caption that a diagram shows at the wrong result. */
-  private Step resultStep() {
-    return new Step(wrongOperation.result().id(), diagnosis.describeResult(wrongOperation));
+  private Step resultStep(ClientOperation repeated) {
+    return new Step(
+        wrongOperation.result().id(),
+        "%s returned %s, as if %s had been executed more than once"
+            .formatted(
+                diagnosis.history.describe(wrongOperation),
+                OperationText.value(wrongOperation.result().value()),
+                repeated == wrongOperation ? "it" : diagnosis.history.describe(repeated)));
   }
 
   private List<Integer> highlightedEvents(

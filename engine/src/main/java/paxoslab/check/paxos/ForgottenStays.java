@@ -9,6 +9,8 @@ import paxoslab.api.Fate;
 import paxoslab.check.ballots.Handling;
 import paxoslab.rules.Rules;
 import paxoslab.trace.Finding;
+import paxoslab.trace.Finding.Step;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent.Send;
 import paxoslab.trace.TraceEvent.Start;
 import paxoslab.trace.TraceEvent.StatusIs;
@@ -46,14 +48,34 @@ final class ForgottenStays extends Monitor {
     Map<Integer, StatusIs> answers = fresh.get(peer);
     int min = book.min(peer);
     for (StatusIs status : answers.values()) {
-      if ((status.fate() == Fate.FORGOTTEN) != status.seq() < min) {
+      if ((status.fate() == Fate.FORGOTTEN) != status.seq() < min && !silenced(status.seq())) {
         String text =
             "%s reports instance %d as %s, but its min() is %d."
                 .formatted(name(peer), status.seq(), status.fate(), min);
-        report(status.seq(), status, text, book.minAt(peer));
+        Step wrong =
+            step(
+                status,
+                "reports instance %d as %s, but %s",
+                status.seq(),
+                status.fate(),
+                status.seq() < min
+                    ? "all below min() must be FORGOTTEN"
+                    : "only those below min() may be");
+        List<Integer> evidence = List.of(book.minAt(peer));
+        report(status.seq(), status, text, evidence, null, contradicted(status, min), wrong);
       }
     }
     answers.clear();
+  }
+
+  /** The step that a wrong status contradicts: an earlier FORGOTTEN, or else the peer's min(). */
+  private Step contradicted(StatusIs wrong, int min) {
+    return RunIndex.eventsOfType(book.events, StatusIs.class)
+        .filter(earlier -> earlier.peer() == wrong.peer() && earlier.seq() == wrong.seq())
+        .filter(earlier -> earlier.fate() == Fate.FORGOTTEN && wrong.seq() < min)
+        .findFirst()
+        .map(earlier -> step(earlier, "reports instance %d as FORGOTTEN", earlier.seq()))
+        .orElseGet(() -> step(book.minAt(wrong.peer()), wrong.peer(), "returns min() = %d", min));
   }
 
   void started(Start start) {

@@ -201,6 +201,16 @@ class ForgettingChecksTest {
   }
 
   @Test
+  void pendingAfterForgottenIsProvedByBothAnswers() {
+    run.done(0, 5).done(1, 5).done(2, 5).min(0, 6).instance(4).forgotten(0).tick(0).pending(0);
+    assertThat(run.broken()).containsExactly("forgotten-stays");
+    assertThat(only("forgotten-stays").steps())
+        .satisfiesExactly(
+            first -> assertThat(first.text()).endsWith("FORGOTTEN"),
+            second -> assertThat(second.text()).contains("PENDING"));
+  }
+
+  @Test
   void statusMayBeAskedBeforeMin() {
     run.instance(4).pending(0).done(0, 5).done(1, 5).done(2, 5).forgotten(0).min(0, 6).tick(0);
     assertThat(run.broken()).isEmpty();

@@ -101,7 +101,10 @@ final class PauseMarks extends DiagramPainter {
   /** Says that a verdict omits messages, and counts those that the steps to it omit. */
   void drawOmittedMessages() {
     if (plan.isVerdict()) {
-      noteOmission("proof's events only");
+      boolean citesNothing =
+          plan.focus().filter(found -> found.evidence().isEmpty()).isPresent()
+              && plan.proof().numbers().isEmpty();
+      noteOmission(citesNothing ? "last events only, which aren't a proof" : "proof's events only");
       return;
     }
     int last = plan.reveal() == null ? timeline.size() : plan.reveal().last();

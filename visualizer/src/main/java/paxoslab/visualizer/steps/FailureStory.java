@@ -22,6 +22,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 import paxoslab.visualizer.playback.selection.Round;
 import paxoslab.visualizer.playback.state.ForgettingTracker;
+import paxoslab.visualizer.playback.state.ReconstructedDisks;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardHistory;
 
@@ -291,7 +292,8 @@ final class FailureStory {
         last = Math.max(last, Math.min(run.lastOfStep(arrow.end()), next - 1));
       }
     }
-    return last;
+    // Only its writes show what a handler has done, such as a candidate's vote for itself.
+    return Math.max(last, Math.min(ReconstructedDisks.of(run).afterWrites(last), next - 1));
   }
 
   /**

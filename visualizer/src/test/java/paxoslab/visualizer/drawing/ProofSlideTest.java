@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import paxoslab.trace.Finding;
 import paxoslab.visualizer.drawing.canvas.Drawing;
@@ -13,6 +14,7 @@ import paxoslab.visualizer.drawing.canvas.DrawingOptions;
 import paxoslab.visualizer.drawing.canvas.Mark;
 import paxoslab.visualizer.drawing.canvas.Theme;
 import paxoslab.visualizer.drawing.layout.Content;
+import paxoslab.visualizer.drawing.logs.NamedPositions;
 import paxoslab.visualizer.image.ImagePainter;
 import paxoslab.visualizer.playback.Findings;
 import paxoslab.visualizer.playback.LectureStops;
@@ -67,6 +69,45 @@ class ProofSlideTest {
         .flatMap(step -> step.text().numberedBoxes())
         .isNotEmpty()
         .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void aCandidacyThatAnotherRequestOvertakesIsNumberedAtItsTimeout() throws IOException {
+    Timeline run = RecordedRuns.open("T03-slow-candidate");
+    int first = verdict(run).numberedBoxes().getFirst().index();
+    Steps steps = Steps.of(run, LectureStops.NONE, RunSources.NONE);
+    ServerTable table = ServerTable.of(run);
+    int voteColumn = table.headings().indexOf("voted for");
+
+    assertThat(table.beginsElection(first)).isTrue();
+    assertThat(IntStream.range(0, steps.size()).mapToObj(steps::get))
+        .filteredOn(step -> step.index() == first)
+        .map(step -> table.at(step.shown(), run.lane(first), voteColumn))
+        .containsExactly(run.laneName(run.lane(first)));
+  }
+
+  @Test
+  void aRepeatedCommandIsShownAtBothOfItsPositions() throws IOException {
+    Timeline run = RecordedRuns.open("T13");
+    Finding cited = Findings.mainViolation(run.trace()).orElseThrow();
+    Finding uncited = cited.saying(cited.text()).shownBy(List.of(cited.at()), cited.where());
+
+    assertThat(NamedPositions.of(run, cited.at(), Content.Run.PROOF, uncited)).startsWith(8, 0);
+  }
+
+  @Test
+  void aStatusThatContradictsMinIsNotShownAsForgotten() throws IOException {
+    assertThat(words(RecordedRuns.open("F08-status-lags")))
+        .map(Mark.Words::text)
+        .doesNotContain("forgotten");
+  }
+
+  @Tag("slow")
+  @Test
+  void aRejectionThatStandsForAStallComesWithTheNumberOfRejections() throws IOException {
+    assertThat(verdict(RecordedRuns.open("W06-rejections")).boxes())
+        .filteredOn(ProofPoint.Reason.class::isInstance)
+        .anyMatch(reason -> reason.caption().contains("518"));
   }
 
   @Test

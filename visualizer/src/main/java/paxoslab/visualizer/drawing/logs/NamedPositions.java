@@ -51,6 +51,7 @@ public final class NamedPositions {
               ofEvents(
                   run, content instanceof Content.Reveal ? index : run.eventOf(violation), proof));
       ofViolation(run, index, violation).ifPresent(position -> ofProof.add(0, position));
+      ofProof.addAll(0, ofRepeatedCommand(run, index, violation));
       positions.addAll(Math.min(positions.size(), MAX_BEFORE_PROOF), ofProof);
     }
     positions.addAll(ofEvents(run, index, Objects.requireNonNullElse(content.marks(), List.of())));
@@ -95,6 +96,19 @@ public final class NamedPositions {
     Stream<String> text = violation.facts().values().stream().limit(1);
     int[] positions = text.flatMapToInt(any -> withText(run, index, any)).distinct().toArray();
     return positions.length == 1 ? OptionalInt.of(positions[0]) : OptionalInt.empty();
+  }
+
+  /** The first and the last position of a command that has been executed more than once. */
+  private static List<Integer> ofRepeatedCommand(Timeline run, int index, Finding violation) {
+    if (violation.kind() != Finding.Kind.REPEATED) {
+      return List.of();
+    }
+    return violation.facts().values().stream()
+        .map(text -> withText(run, index, text).distinct().sorted().boxed().toList())
+        .filter(positions -> positions.size() > 1)
+        .findFirst()
+        .map(positions -> List.of(positions.getLast(), positions.getFirst()))
+        .orElse(List.of());
   }
 
   private static IntStream withText(Timeline run, int index, String text) {

@@ -64,9 +64,11 @@ public final class EventLabels {
       return Optional.empty();
     }
     return Findings.mainViolation(run.trace()).stream()
-        .flatMap(finding -> finding.steps().stream())
-        .filter(step -> !step.label().isEmpty() && run.has(step.event()))
-        .filter(step -> run.column(step.event()) == run.column(index))
+        .flatMap(finding ->
+            finding.steps().stream()
+                .filter(step -> !step.label().isEmpty() && run.has(step.event()))
+                .filter(step ->
+                    run.column(new ProofSteps(finding, run).placeOf(step)) == run.column(index)))
         .map(Finding.Step::label)
         .reduce((_, later) -> later);
   }

@@ -17,6 +17,7 @@ import paxoslab.trace.Finding;
 import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.LectureStops;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.FindingText;
 import paxoslab.visualizer.playback.state.LogHistory;
@@ -65,10 +66,35 @@ record ProofSteps(Finding finding, Timeline timeline) {
     FindingText text = new FindingText(finding, timeline);
     TreeMap<Integer, String> captions = new TreeMap<>();
     for (Finding.Step step : finding.steps()) {
-      captions.merge(captionKey(step.event()), text.forDiagram(step.text()), "%s. %s"::formatted);
+      captions.merge(captionKey(placeOf(step)), text.forDiagram(step.text()), "%s. %s"::formatted);
     }
     text.captions().forEach(captions::putIfAbsent);
-    return captions.isEmpty() ? defaultCaptions(text.reason()) : captions;
+    TreeMap<Integer, String> all = captions.isEmpty() ? defaultCaptions(text.reason()) : captions;
+    new RepeatedRejections(timeline)
+        .describe(finding)
+        .ifPresent(rejections -> all.merge(NO_EVENT, rejections, "%s. %s"::formatted));
+    return all;
+  }
+
+  /**
+   * The event at which a step is numbered. A candidacy begins at its timeout, so it is numbered
+   * there if a message arrives before the candidate has saved its vote and sends its requests.
+   */
+  int placeOf(Finding.Step step) {
+    int index = step.event();
+    if (index == finding.at() || step.blamed() || !timeline.has(index)) {
+      return index;
+    }
+    int timer = Origins.trigger(timeline, index);
+    boolean isOvertaken =
+        timer >= 0
+            && timeline.event(index) instanceof TraceEvent.Send
+            && ServerTable.of(timeline).beginsElection(timer)
+            && timeline
+                .last(index, timeline.lane(index), TraceEvent.Deliver.class::isInstance)
+                .filter(arrival -> arrival.id() > timer)
+                .isPresent();
+    return isOvertaken ? timer : index;
   }
 
   /** The caption of an event that a shortened trace lacks belongs to no event. */
@@ -237,7 +263,8 @@ record ProofSteps(Finding finding, Timeline timeline) {
     if (!isLivenessViolation(finding)) {
       ids.add(finding.at());
     }
-    finding.steps().forEach(step -> ids.add(step.event()));
+    finding.steps().forEach(step -> ids.remove(step.event()));
+    finding.steps().forEach(step -> ids.add(placeOf(step)));
     ids.addAll(lastLogChanges().keySet());
     List<TraceEvent> proof =
         finding.evidence().stream().flatMap(id -> timeline.run().event(id).stream()).toList();

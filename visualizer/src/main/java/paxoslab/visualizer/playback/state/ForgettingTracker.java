@@ -113,7 +113,21 @@ public final class ForgettingTracker {
 
   /** True if a peer's min() shows that it has forgotten an instance. */
   public boolean isBelowMin(int index, int lane, int instance) {
-    return instance < min(index, lane) && !isMinOutdated.at(index, lane);
+    return instance < min(index, lane)
+        && !isMinOutdated.at(index, lane)
+        && !contradictsMin(index, lane, instance);
+  }
+
+  /** True once a peer has wrongly reported that it still has an instance below its min(). */
+  private boolean contradictsMin(int index, int lane, int instance) {
+    return timeline.trace().findings().stream()
+        .anyMatch(found ->
+            found.violates(Rules.FORGOTTEN_STAYS)
+                && found.peer() == lane
+                && timeline.has(found.at())
+                && timeline.firstOfStep(found.at()) <= index
+                && timeline.event(found.at()) instanceof TraceEvent.StatusIs status
+                && status.seq() == instance);
   }
 
   /** The index of each peer's last call of done up to an event. */
