@@ -87,8 +87,10 @@ final class ChapterCauses {
         hasCrashed
             ? "after the leader %s crashed, %s timed out".formatted(leader, candidate)
             : "%s timed out waiting for the leader %s".formatted(candidate, leader);
-    if (!hasCrashed && run.lane(timer) == previous.server()) {
-      cause = "after losing its lead, %s timed out".formatted(candidate);
+    if (run.lane(timer) == previous.server()) {
+      cause =
+          "after %s, %s timed out"
+              .formatted(hasCrashed ? "restarting" : "losing its lead", candidate);
     }
     boolean wins = run.lane(timer) == next.server() && asked.epoch() == next.role().epoch();
     return cause

@@ -94,6 +94,17 @@ final class FaultClauses {
     ended.removeIf(fault -> brief.contains(fault) || isMoot(fault, changes.getFirst().event() - 1));
     begun.removeIf(fault -> brief.contains(fault) || isMoot(fault, changes.getLast().event()));
 
+    if (!ended.isEmpty()
+        && !begun.isEmpty()
+        && !brief.isEmpty()
+        && changes.stream().allMatch(change -> change.fault() instanceof InjectedFault.Crash)) {
+      // Three clauses would only be counted.
+      begun.addAll(brief);
+      ended.addAll(brief);
+      return List.of(
+          FaultKind.CRASH.tell(FaultKind.Stage.BEGINS, begun, run),
+          FaultKind.CRASH.tell(FaultKind.Stage.ENDS, ended, run));
+    }
     List<String> clauses = new ArrayList<>(tell(FaultKind.Stage.ENDS, ended));
     clauses.addAll(tell(FaultKind.Stage.BEGINS, begun));
     clauses.addAll(tell(FaultKind.Stage.BEGINS_AND_ENDS, brief));

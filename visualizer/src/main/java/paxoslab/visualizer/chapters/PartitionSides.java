@@ -23,7 +23,7 @@ final class PartitionSides {
             .toList();
   }
 
-  /** Names the servers of the smaller side, and the clients only if they alone are cut off. */
+  /** Names the smaller side, or the clients if they alone are cut off. */
   String describe() {
     long withServers = sides.stream().filter(side -> !serversOf(side).isEmpty()).count();
     if (!hasMainSide()) {
@@ -32,7 +32,12 @@ final class PartitionSides {
           : "the network is split into " + withServers + " parts";
     }
     List<Integer> named = withServers == 2 ? serversOf(sides.get(1)) : cutOff();
-    return named.isEmpty() ? "the network is cut" : clause(named, "cut off");
+    if (named.isEmpty()) {
+      return "the network is cut";
+    }
+    List<Integer> clients = withServers == 2 ? without(sides.get(1), named) : List.of();
+    return clause(
+        named, clients.isEmpty() ? "cut off" : "cut off with " + NodeNames.of(clients, run));
   }
 
   /** What it changes, if it replaces a partition and keeps some of its nodes cut off. */

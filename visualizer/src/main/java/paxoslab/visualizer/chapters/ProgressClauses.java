@@ -288,8 +288,8 @@ final class ProgressClauses {
     int highest = changes.getLast().min() - 1;
     return subject(run.peerLanes().stream(), "forgets", "forget")
         + " "
-        + (before == highest
-            ? "instance " + highest
+        + (highest - before < 2
+            ? PositionNames.of(IntStream.rangeClosed(before, highest).boxed().toList(), run)
             : "instances %d to %d".formatted(before, highest));
   }
 

@@ -16,7 +16,9 @@ public sealed interface StateChange {
   int event();
 
   /** The beginning or the end of a fault. */
-  sealed interface OfFault extends StateChange {}
+  sealed interface OfFault extends StateChange {
+    InjectedFault fault();
+  }
 
   /** A value is chosen or committed at a position for the first time. */
   record Chosen(int event, int position) implements StateChange {}
