@@ -88,7 +88,7 @@ public final class MultipaxosLab implements Lab {
         Map.entry(AcceptArgs.class, "accept {ballot}, slot {entries.slot} ({entries.command})"),
         Map.entry(AcceptReply.class, "accepted | rejected"),
         Map.entry(HeartbeatArgs.class, "chosen: slot {chosen.slot} | heartbeat"),
-        Map.entry(HeartbeatReply.class, "executed {executed}"),
+        Map.entry(HeartbeatReply.class, "executed up to slot {executed}"),
         Map.entry(SnapshotArgs.class, "snapshot up to {snapshot.lastSlot}"),
         Map.entry(Snapshot.class, "snapshot up to {lastSlot} | no snapshot"),
         Map.entry(SubmitArgs.class, "append {text} | read"));

@@ -18,6 +18,8 @@ import shards.api.FetchArgs;
 import shards.api.GiveArgs;
 import shards.api.GiveReply;
 import shards.api.MasterService;
+import shards.api.PartArgs;
+import shards.api.QueryArgs;
 import shards.api.ShardService;
 import shards.api.ShardedStore;
 
@@ -65,6 +67,9 @@ public final class ShardsLab implements Lab {
     return Map.of(
         GiveArgs.class, "g{from} hands shard {shards.number} to g{to}",
         FetchArgs.class, "g{to} fetches shard {shards} from g{from}",
+        QueryArgs.class,
+            "configuration {number} yet? | first configuration? | latest configuration?",
+        PartArgs.class, "swap: {step} {key}",
         Config.class, "configuration {number}");
   }
 
@@ -73,7 +78,8 @@ public final class ShardsLab implements Lab {
     return Map.of(
         GiveArgs.class, "hand over shard {shards.number}",
         GiveReply.class, "acknowledged",
-        FetchArgs.class, "fetch shard {shards}");
+        FetchArgs.class, "fetch shard {shards}",
+        PartArgs.class, "swap op {opId}: {step} {key} = {value} | swap op {opId}: {step} {key}");
   }
 
   @Override

@@ -114,7 +114,8 @@ public final class RecordLabels {
    * Returns the alternative of a record's template that applies to it, with its placeholders
    * unfilled. In {@code promise: {accepted} | rejected | promise: no proposals}, the second
    * alternative is for a {@linkplain #isNegative negative} record, the third for any other record
-   * {@linkplain #hasNoItems without items}, and the first for the rest.
+   * {@linkplain #hasNoItems without items} or {@linkplain #insertsBlank with a blank value}, and
+   * the first for the rest.
    */
   public static Optional<String> template(Value.Struct record) {
     return find(TEMPLATES, record).map(template -> chooseAlternative(template, record));
@@ -126,7 +127,17 @@ public final class RecordLabels {
     if (alternatives.length > 1 && isNegative(first, record)) {
       return alternatives[1];
     }
-    return alternatives.length > 2 && hasNoItems(first, record) ? alternatives[2] : first;
+    boolean usesThird =
+        alternatives.length > 2 && (hasNoItems(first, record) || insertsBlank(first, record));
+    return usesThird ? alternatives[2] : first;
+  }
+
+  /** True if a record has no boolean, and a template inserts only -1 or only an empty string. */
+  private static boolean insertsBlank(String template, Value.Struct record) {
+    List<Value> values = values(template, record);
+    return booleanValues(record).isEmpty()
+        && (values.equals(List.of(new Value.Scalar(-1)))
+            || values.equals(List.of(new Value.Text(""))));
   }
 
   /**

@@ -179,4 +179,13 @@ class RecordLabelsTest {
     return new Value.Struct(
         "WordsTestSlot", List.of(new Value.Field("slot", new Value.Scalar(number))));
   }
+
+  @ParameterizedTest
+  @CsvSource({"2, page 2", "0, cover", "-1, last page"})
+  void minusOneSelectsTheThirdAlternative(int number, String words) {
+    RecordLabels.register("WordsTestPage", "page {number} | cover | last page");
+    Value.Field field = new Value.Field("number", new Value.Scalar(number));
+    assertThat(RecordLabels.label(new Value.Struct("WordsTestPage", List.of(field))))
+        .hasValue(words);
+  }
 }
