@@ -46,6 +46,11 @@ final class EventMarks extends DiagramPainter {
   /** The radius of the ring around the current event. */
   private static final double RING = 11;
 
+  // The halo behind the symbols of the current step.
+  private static final double HALO_RADIUS = 8;
+  private static final double HALO_WIDTH = 10;
+  private static final double HALO_OPACITY = 0.3;
+
   /** Half the height of the bolt where a node crashes. */
   private static final double BOLT = 14;
 
@@ -119,6 +124,11 @@ final class EventMarks extends DiagramPainter {
     if (vote != null && !vote.inferred() && plan.boxes().containsKey(vote)) {
       return;
     }
+    if (isOfStep(i) && canBeHighlighted(i, e)) {
+      // A thin, bright ring would look like a timeout.
+      int halo = theme.faint(theme.text(), HALO_OPACITY);
+      sketch.add(new Mark.Ring(at, sketch.px(HALO_RADIUS), sketch.px(HALO_WIDTH), halo));
+    }
     boolean past = i <= plan.present() && plan.isLit(i);
     int text = past ? theme.text() : theme.faint(theme.text(), 0.3);
     boolean completes = e instanceof TraceEvent.Return;
@@ -157,7 +167,7 @@ final class EventMarks extends DiagramPainter {
         || e instanceof TraceEvent.Deaf
         || (plan.isWhatIf() && ServerTable.of(timeline).beginsElection(i))) {
       sketch.add(new Mark.Ring(at, sketch.px(6), sketch.px(2), text));
-      if (!(e instanceof TraceEvent.Deaf)) {
+      if (!(e instanceof TraceEvent.Deaf) && !plan.hasDisc(i)) {
         legend.sign(
             "timeout",
             (page, centre) ->
@@ -166,15 +176,6 @@ final class EventMarks extends DiagramPainter {
     } else if (hasDot(i, e)) {
       sketch.add(new Mark.Disc(at, sketch.px(4), past ? theme.muted() : theme.lane()));
     }
-    // A ring would merge with a loss's cross, a crash's bolt or the text of a client's bar.
-    boolean covered = plan.hasBars() && timeline.isClient(timeline.lane(i));
-    // In a store's proof, it would cut through the number beside a diamond.
-    boolean endsPhase =
-        protocol.drawsVoteBoxes()
-            ? e instanceof TraceEvent.Send || LearnedDecision.at(timeline, i).isPresent()
-            : hasOnlyInstance(i) && !plan.isReplay();
-    boolean done =
-        !covered && !endsPhase && !(e instanceof TraceEvent.Drop || e instanceof TraceEvent.Kill);
     // A lecture's stop at a call or a timeout may have no arrow to mark it.
     boolean isSymbolAtStop =
         content instanceof Content.Lecture
@@ -182,9 +183,26 @@ final class EventMarks extends DiagramPainter {
             && beginsStep(i)
             && timeline.arrows().at(i).isEmpty();
     boolean atPlayhead = (hasPlayhead() ? i == playhead : isSymbolAtStop) && curtain.isOpen();
-    if ((plan.isCurrent(i) || curtain.isCurrent(i) || atPlayhead) && done) {
+    if (atPlayhead && !isOfStep(i) && canBeHighlighted(i, e)) {
       sketch.add(new Mark.Ring(at, sketch.px(RING), sketch.px(2.5), theme.text()));
     }
+  }
+
+  private boolean isOfStep(int index) {
+    return plan.isCurrent(index) || curtain.isCurrent(index);
+  }
+
+  private boolean canBeHighlighted(int i, TraceEvent e) {
+    // A ring would merge with a loss's cross, a crash's bolt or the text of a client's bar.
+    boolean covered = plan.hasBars() && timeline.isClient(timeline.lane(i));
+    // In a store's proof, it would cut through the number beside a diamond.
+    boolean endsPhase =
+        protocol.drawsVoteBoxes()
+            ? e instanceof TraceEvent.Send || LearnedDecision.at(timeline, i).isPresent()
+            : hasOnlyInstance(i) && !plan.isReplay();
+    return !covered
+        && !endsPhase
+        && !(e instanceof TraceEvent.Drop || e instanceof TraceEvent.Kill);
   }
 
   private static void drawSquare(Sketch page, Point at, int ink, boolean isEmpty) {
@@ -466,6 +484,9 @@ final class EventMarks extends DiagramPainter {
     } else if (e instanceof TraceEvent.Log claim && claim.isClaim() && plan.isStop(i)) {
       return claim.text();
     } else if (e instanceof TraceEvent.Note n) {
+      if (n instanceof TraceEvent.Caption note && plan.isReplay()) {
+        return plan.isCurrent(i) || isPageOfBallots() ? "" : "test: " + note.text();
+      }
       // A lecture has words of its own.
       return plan.isSlide() && !plan.isCurrent(i) ? "" : n.shown(timeline::laneName);
     } else if (e instanceof TraceEvent.Heal && content instanceof Content.Excerpt) {

@@ -269,11 +269,11 @@ final class LaneHeaders extends DiagramPainter {
     return Math.max(plan.present(), moment.index());
   }
 
-  /** True if a node is shown as crashed. Outside a replay, only a permanent crash counts. */
+  /** True if a node is shown as crashed. Outside of steps, only a permanent crash counts. */
   private boolean isDown(int lane) {
     int index = latestIndex();
     return timeline.size() > 0
-        && (plan.isReplay()
+        && (plan.isReplay() || !curtain.isOpen()
             ? timeline.faultsAfter(index).isDown(lane)
             : timeline.killedAt(lane) <= index);
   }

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -45,12 +45,17 @@ final class Legend {
 
   private record Entry(Kind kind, String text, Symbol symbol) {}
 
-  private final Map<String, Entry> entriesByText = new LinkedHashMap<>();
+  private final SequencedMap<String, Entry> entriesByText = new LinkedHashMap<>();
   private final Set<String> notes = new TreeSet<>();
 
   private final Set<String> hints = new LinkedHashSet<>();
   private boolean prefersOneRow;
   private boolean keepsShades;
+
+  /** The symbols in the order of their first use. A curtain takes back those that it hides. */
+  SequencedMap<String, ?> symbols() {
+    return entriesByText;
+  }
 
   /** Leaves out the hints and the colours, as far as they would need a second row. */
   void preferOneRow() {

@@ -39,7 +39,10 @@ final class PageStatus extends DiagramPainter {
     double left = write(area.x(), choice(page), boldFont(14), theme.words(theme.decided()));
 
     if (!protocol.drawsVoteBoxes() && !page.gaps().isEmpty()) {
-      left = write(left, Gap.sum(page.gaps()).describe(timeline), plainFont(14), theme.muted());
+      Gap omitted = Gap.sum(page.gaps());
+      String text = omitted.describeWithSenders(timeline);
+      boolean fits = left + sketch.width(text, plainFont(14)) <= area.right();
+      left = write(left, fits ? text : omitted.describe(timeline), plainFont(14), theme.muted());
     }
     String fitting = sketch.fit(partition, plainFont(14), area.right() - left);
     write(

@@ -186,7 +186,7 @@ record Plan(
   }
 
   Curtain curtain() {
-    return new Curtain(sketch, labels, reveal);
+    return new Curtain(sketch, labels, legend().symbols(), reveal);
   }
 
   /** The place up to which a step has revealed the lanes: just before the next event. */

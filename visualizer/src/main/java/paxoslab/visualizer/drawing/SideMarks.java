@@ -116,8 +116,13 @@ final class SideMarks extends DiagramPainter {
           Point centre = new Point(sketch.px(DiagramSizes.LEFT_MARGIN / 2), view.y(lane));
           drawBadge(sketch, centre, side, Math.min(BADGE_SIZE, view.laneHeight() / view.scale()));
           legend.sign(
-              "side (filled: majority)", (page, at) -> drawBadge(page, at, side, BADGE_SIZE - 2));
+              hasMajority() ? "side (filled: majority)" : "side of the partition",
+              (page, at) -> drawBadge(page, at, side, BADGE_SIZE - 2));
         });
+  }
+
+  private boolean hasMajority() {
+    return view.lanes().stream().flatMap(lane -> sideOf(lane).stream()).anyMatch(Side::hasMajority);
   }
 
   private static void drawBadge(Sketch page, Point centre, Side side, double size) {

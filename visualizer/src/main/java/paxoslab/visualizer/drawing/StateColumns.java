@@ -122,6 +122,9 @@ final class StateColumns extends DiagramPainter {
       String heading = table.headings().get(column);
       sketch.fitted(left(column), baseline, room(column), heading, plainFont(14), theme.muted());
     }
+    if (table instanceof StateTable.DoneAndMin && columnCount > 0 && !curtain.isOpen()) {
+      legend.hint("min: lowest instance still kept");
+    }
     if (logs != null) {
       logs.drawHeadings(baseline);
     }

@@ -63,6 +63,7 @@ final class StepMarks extends DiagramPainter {
       // A client's bar names its request and its result.
       boolean isInBar =
           plan.isOfBar(arrow)
+              && !hasOtherRequest(arrow.from())
               && kind != MessageLabel.Kind.RETRY
               && !arrow.rejected()
               && !arrow.copy();
@@ -90,6 +91,13 @@ final class StepMarks extends DiagramPainter {
                             ? Labels.CURRENT
                             : (double) label.requestColumn / timeline.columnCount())
                     ::orElse));
+  }
+
+  /** True if the step has a client's request that is no operation, such as a query. */
+  private boolean hasOtherRequest(int client) {
+    return timeline.isClient(client)
+        && step.current().arrows().stream()
+            .anyMatch(request -> request.from() == client && !plan.isOfBar(request));
   }
 
   /** True for the message to which a step without messages reacts, as a leader that steps down. */

@@ -10,6 +10,7 @@ import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.drawing.layout.Layer;
 import paxoslab.visualizer.drawing.layout.Pause;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.narration.ProofPoint;
 
@@ -69,7 +70,8 @@ record ActionGroup(List<Action> actions, List<ProofPoint.Numbered> evidence) {
     if (first instanceof TraceEvent.StatusIs a && second instanceof TraceEvent.StatusIs b) {
       return a.seq() == b.seq() && Objects.equals(a.value(), b.value());
     } else if (first instanceof TraceEvent.MinIs a && second instanceof TraceEvent.MinIs b) {
-      return a.number() == b.number();
+      return a.number() == b.number()
+          && NodeActions.directionOfMin(a.id(), run) == NodeActions.directionOfMin(b.id(), run);
     } else if (first instanceof TraceEvent.MaxIs a && second instanceof TraceEvent.MaxIs b) {
       return a.number() == b.number();
     } else if (first instanceof TraceEvent.Start a && second instanceof TraceEvent.Start b) {
@@ -127,6 +129,14 @@ record ActionGroup(List<Action> actions, List<ProofPoint.Numbered> evidence) {
   /** The Paxos instance that its actions are about, or -1. */
   int subjectInstance(Timeline run) {
     return actions.stream().mapToInt(action -> action.instance(run)).max().orElse(-1);
+  }
+
+  /** True for calls of done, their messages and results of min(), which span many instances. */
+  boolean isAboutForgetting(Timeline run) {
+    TraceEvent event = run.event(last().index());
+    return last().kind() == Action.Kind.PHASE
+        ? last().firstArrow().phase() == Phase.FORGET
+        : event instanceof TraceEvent.Done || event instanceof TraceEvent.MinIs;
   }
 
   Action last() {

@@ -37,7 +37,9 @@ record ChangeCaptions(Timeline run) {
     int index = action.index();
     TraceEvent event = run.event(index);
     Set<Integer> lanes = action.layer().lanes(run);
-    if (lanes.isEmpty()) {
+    if (event instanceof TraceEvent.Caption note) {
+      return Clause.whole(room.firstFitting("The test notes: " + note.text(), note.text()));
+    } else if (lanes.isEmpty()) {
       return Clause.whole(new FaultCaptions(run).describeNetworkEvents(action.layer().points()));
     }
     String subject = StepCaptions.listNames(lanes, run);
@@ -50,7 +52,15 @@ record ChangeCaptions(Timeline run) {
     } else if (event instanceof TraceEvent.Start) {
       return startsClause(action, room);
     } else if (event instanceof TraceEvent.Done done) {
-      return new Clause(subject, "call%s done(%d)".formatted(verbEnding, done.seq()));
+      String meaning =
+          ": %s no longer need%s %s"
+              .formatted(singular ? "it" : "they", verbEnding, instancesUpTo(done.seq()));
+      return new Clause(
+          subject,
+          room.without(subject + " ")
+              .withDetail(
+                  "call%s done(%d)".formatted(verbEnding, done.seq()),
+                  done.seq() < 0 ? List.of() : List.of(meaning)));
     } else if (Acceptors.of(run).learns(index)
         || (event instanceof TraceEvent.StatusIs result && result.isChosen())) {
       String verb = Acceptors.of(run).learns(index) ? "learn" : "report";
@@ -65,7 +75,7 @@ record ChangeCaptions(Timeline run) {
                   fact,
                   singular ? List.of(PhaseCaptions.sourceOfDecision(index, run)) : List.of()));
     } else if (event instanceof TraceEvent.MinIs) {
-      return Clause.whole(describeRisesOfMin(action.layer().points(), room));
+      return Clause.whole(describeMin(action.layer().points(), room));
     } else if (event instanceof TraceEvent.Kill) {
       return new Clause(subject, singular ? "crashes" : "crash");
     } else if (event instanceof TraceEvent.Restart restart) {
@@ -76,24 +86,36 @@ record ChangeCaptions(Timeline run) {
     return roleOrLogClause(subject, action, room);
   }
 
-  /** Describes results of min() with the same number. */
-  String describeRisesOfMin(List<Integer> results, CaptionRoom room) {
-    int min = ((TraceEvent.MinIs) run.event(results.getFirst())).number();
-    // A buggy peer may keep the instances all the same.
-    String rise =
-        (run.trace().findings().isEmpty()
-                ? "forget%s the instances below %d"
-                : "raise%s min() to %d")
-            .formatted(results.size() == 1 ? "s" : "", min);
+  /** Describes results of min() with the same number, which have all risen, stayed or fallen. */
+  String describeMin(List<Integer> results, CaptionRoom room) {
+    int first = results.getFirst();
+    int min = ((TraceEvent.MinIs) run.event(first)).number();
+    String subject = StepCaptions.listNames(results.stream().map(run::lane).toList(), run);
+    String verbEnding = results.size() == 1 ? "s" : "";
+    int direction = NodeActions.directionOfMin(first, run);
+    if (direction == 0) {
+      return "%s still report%s min() = %d".formatted(subject, verbEnding, min);
+    } else if (direction < 0) {
+      return "%s now report%s a lower min(): %d".formatted(subject, verbEnding, min);
+    }
     boolean hasHeardFromAll =
         results.stream()
             .allMatch(index ->
                 ForgettingTracker.of(run).awaitedPeers(index, run.lane(index), min - 1).isEmpty());
+    // A buggy peer may keep the instances all the same.
+    String rise =
+        run.trace().findings().isEmpty()
+            ? "forget%s %s".formatted(verbEnding, instancesUpTo(min - 1))
+            : "raise%s min() to %d".formatted(verbEnding, min);
     return room.withDetail(
-        StepCaptions.listNames(results.stream().map(run::lane).toList(), run) + " " + rise,
+        subject + " " + rise,
         hasHeardFromAll && run.peerLanes().size() > 1
             ? List.of(", having heard that all are done", ", as all are done")
             : List.of());
+  }
+
+  static String instancesUpTo(int highest) {
+    return highest <= 0 ? "instance " + highest : "instances 0–" + highest;
   }
 
   private Clause startsClause(Action action, CaptionRoom room) {

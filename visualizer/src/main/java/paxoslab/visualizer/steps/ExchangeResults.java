@@ -12,6 +12,7 @@ import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Arrow;
+import paxoslab.visualizer.playback.Origins;
 import paxoslab.visualizer.playback.Phase;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.ballots.LearnedDecision;
@@ -102,9 +103,17 @@ final class ExchangeResults {
       if (!message.isHeard()) {
         continue;
       }
-      for (int index : unassigned.subSet(message.end(), run.lastOfStep(message.end()) + 1)) {
-        if (run.event(index) instanceof TraceEvent.MinIs result
+      for (int index : unassigned.tailSet(message.end())) {
+        if (!MessageActions.isPrompt(message.end(), index, run)) {
+          break;
+        }
+        // Writes to the disk may come between the two.
+        boolean isEffect =
+            index <= run.lastOfStep(message.end()) || Origins.trigger(run, index) == message.end();
+        if (isEffect
+            && run.event(index) instanceof TraceEvent.MinIs result
             && result.number() > 0
+            && NodeActions.directionOfMin(index, run) > 0
             && (rises.isEmpty() || result.number() == min)) {
           min = result.number();
           rises.add(index);

@@ -13,6 +13,7 @@ import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.Acceptors;
 import paxoslab.visualizer.playback.state.ReconstructedDisks;
+import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.wire.Brief;
 
 /** Describes how a fault changes the network or a disk, and which faults are in force. */
@@ -40,7 +41,11 @@ record FaultCaptions(Timeline run) {
     } else if (fault instanceof InjectedFault.Deafness) {
       return node + " receives no requests";
     }
-    return node + (fault instanceof InjectedFault.Pause ? " is paused" : " is down");
+    if (fault instanceof InjectedFault.Pause) {
+      return node + " is paused";
+    }
+    boolean hasLed = Roles.of(run).at(fault.start().id() - 1, fault.start().peer()).leads();
+    return (hasLed ? "the former leader " : "") + node + " is down";
   }
 
   /** Describes one change of the network, or the outcome of several. */

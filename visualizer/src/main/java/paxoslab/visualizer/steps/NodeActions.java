@@ -32,6 +32,8 @@ final class NodeActions {
         continue; // The first caption describes an initial partition.
       } else if (nodes.leavesNetworkAsItIs(i)) {
         continue;
+      } else if (run.event(i) instanceof TraceEvent.Caption && !run.isPaxosAlone()) {
+        continue; // Its lanes would be empty, so it appears on the next step's page.
       } else if (isFault(run.event(i)) || run.event(i) instanceof TraceEvent.Note) {
         actions.add(Action.at(Action.Kind.FAULT, i, run));
       } else if (nodes.isChange(i)) {
@@ -90,6 +92,13 @@ final class NodeActions {
       return Start.ALREADY_LEARNED;
     }
     return Proposers.of(run).ownValues(index).isEmpty() ? Start.FIRST : Start.REPEATED;
+  }
+
+  /** 1, 0 or -1 if a result of min() is higher than its peer's previous one, equal or lower. */
+  static int directionOfMin(int index, Timeline run) {
+    ForgettingTracker tracker = ForgettingTracker.of(run);
+    int lane = run.lane(index);
+    return Integer.compare(tracker.min(index, lane), tracker.min(index - 1, lane));
   }
 
   static boolean beginsToLead(int index, Timeline run) {

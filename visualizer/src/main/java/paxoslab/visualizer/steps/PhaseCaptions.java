@@ -3,6 +3,7 @@ package paxoslab.visualizer.steps;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import paxoslab.visualizer.playback.ballots.Vote;
 import paxoslab.visualizer.playback.ballots.Votes;
 import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.state.Acceptors;
+import paxoslab.visualizer.playback.state.ForgettingTracker;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.wire.Brief;
 
@@ -68,7 +70,7 @@ final class PhaseCaptions {
                     && claims.getFirst().kind() == Claim.Kind.COUNTED)
             .findFirst()
             .orElse(claims.getFirst());
-    List<String> details = new ArrayList<>();
+    List<String> details = new ArrayList<>(harmlessSuffixes(main));
     details.add(isPrepare && !has(Claim.Kind.PROPOSED) ? phaseTwoSuffix() : lateReportSuffix());
     if (main.kind() == Claim.Kind.REJECTED) {
       details.add(reason(main));
@@ -110,6 +112,23 @@ final class PhaseCaptions {
           .orElseGet(() -> "; " + rejection(voters, /* isFirst= */ false));
     }
     return "; " + clause(claim, /* isFirst= */ false, room);
+  }
+
+  /** Says why acceptors may still accept an older value than the chosen one. */
+  private List<String> harmlessSuffixes(Claim main) {
+    Map.Entry<Integer, AcceptArgs> choice = votes.choices(run.matter().instance(send)).firstEntry();
+    boolean isAcceptance =
+        !isPrepare && (main.kind() == Claim.Kind.GRANTED || main.kind() == Claim.Kind.MINORITY);
+    if (!isAcceptance
+        || choice == null
+        || choice.getKey() > action.index()
+        || choice.getValue().n() <= ballot
+        || Objects.equals(choice.getValue().v(), run.matter().value(send))
+        || !run.trace().findings().isEmpty()) {
+      return List.of();
+    }
+    String stands = label(choice.getValue().v()) + " stays chosen";
+    return List.of(", having promised none higher; " + stands, ", but " + stands);
   }
 
   private boolean hasLearned() {
@@ -199,11 +218,30 @@ final class PhaseCaptions {
               lanes.size() == 1
                   ? List.of(sourceOfDecision(claim.events().getFirst(), run))
                   : List.of());
-      case INFORMED ->
-          "%s that %s is done up to instance %d"
-              .formatted(subject(lanes, "hear"), sender, run.matter().instance(send));
-      case FORGOT -> new ChangeCaptions(run).describeRisesOfMin(claim.events(), room);
+      case INFORMED -> describeDoneMessage(claim.events(), room);
+      case FORGOT -> new ChangeCaptions(run).describeMin(claim.events(), room);
     };
+  }
+
+  private String describeDoneMessage(List<Integer> arrivals, CaptionRoom room) {
+    int highest = run.matter().instance(send);
+    List<Integer> lanes = arrivals.stream().map(run::lane).toList();
+    Set<Integer> awaited = new TreeSet<>();
+    for (int lane : lanes) {
+      awaited.addAll(ForgettingTracker.of(run).awaitedPeers(action.index(), lane, highest));
+    }
+    if (highest < 0) {
+      return "%s that %s isn't done with any instance".formatted(subject(lanes, "hear"), sender);
+    }
+    String fact =
+        "%s that %s is done with %s"
+            .formatted(subject(lanes, "hear"), sender, ChangeCaptions.instancesUpTo(highest));
+    if (awaited.isEmpty()) {
+      return room.withDetail(fact, List.of("; now all are, so " + names(lanes) + " may forget"));
+    }
+    return lanes.size() == 1 && !awaited.contains(lanes.getFirst())
+        ? room.withDetail(fact, List.of(", but still waits for " + names(List.copyOf(awaited))))
+        : fact;
   }
 
   /**

@@ -24,7 +24,9 @@ import paxoslab.visualizer.playback.narration.MessageLabel;
 import paxoslab.visualizer.playback.narration.VoteTally;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.wire.Brief;
+import paxoslab.wire.LabRequest;
 import paxoslab.wire.Messages;
+import paxoslab.wire.RecordLabels;
 
 /**
  * Writes the captions of the replies to a broadcast and of its lost messages, such as "p0 hears
@@ -308,6 +310,14 @@ record ReplyCaptions(Timeline run) {
 
   /** The same without details, for a message that a sentence only refers to. */
   static String briefLabel(Arrow arrow, Timeline run) {
+    if (run.carries(arrow.start()) instanceof LabRequest request
+        && RecordLabels.isSentence(request.body())) {
+      // Such a label names the sender and the receiver, as the caption has done.
+      return new RequestCaptions(run)
+          .movedShards(arrow)
+          .map("handover of "::concat)
+          .orElseGet(() -> "request " + quoted(MessageLabel.of(arrow, run).brief()));
+    }
     return arrow.phase() == Phase.OTHER
         ? quoted(MessageLabel.of(arrow, run).brief())
         : quotedLabel(arrow, run);
@@ -326,18 +336,21 @@ record ReplyCaptions(Timeline run) {
     return listNames(List.of(message.to()), message, run);
   }
 
-  /** Names the ends of messages like this one. A group's lane stands for all its servers. */
+  /** Names the ends of messages like this one. Several servers of a group have its name. */
   static String listNames(List<Integer> nodes, Arrow message, Timeline run) {
     if (!GroupLanes.areUsed(run) || GroupLanes.isInternal(message, run)) {
       return StepCaptions.listNames(nodes, run);
     }
+    boolean isSingle = Set.copyOf(nodes).size() == 1;
     Stream<String> names =
         nodes.stream()
             .sorted()
             .map(node ->
                 run.group(node)
                     .map(group ->
-                        GroupLanes.kindOf(group, run).map("the "::concat).orElse(group.name()))
+                        GroupLanes.kindOf(group, run)
+                            .map("the "::concat)
+                            .orElse(isSingle ? run.laneName(node) : group.name()))
                     .orElse(run.laneName(node)));
     return Phrases.joinWithAnd(names.distinct().toList());
   }

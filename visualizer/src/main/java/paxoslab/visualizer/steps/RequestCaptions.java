@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import paxoslab.trace.TraceEvent;
+import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.GroupLanes;
 import paxoslab.visualizer.playback.Origins;
@@ -41,14 +42,31 @@ record RequestCaptions(Timeline run) {
     if (shards.isPresent()) {
       return "%s %s to %s".formatted(verb(first, run), shards.get(), receivers);
     }
-    int trigger = Origins.trigger(run, first.start());
-    boolean beginsElection = trigger >= 0 && ServerTable.ofReplication(run).beginsElection(trigger);
     return "%s%s %s to %s"
         .formatted(
-            beginsElection ? "times out and " : "",
+            electionPrefix(first),
             verb(first, run),
             ReplyCaptions.quotedLabel(first, run),
             receivers);
+  }
+
+  /**
+   * A candidate may get other messages while it saves its vote, and its timeout is then no longer
+   * news.
+   */
+  private String electionPrefix(Arrow request) {
+    int trigger = Origins.trigger(run, request.start());
+    if (trigger < 0 || !ServerTable.ofReplication(run).beginsElection(trigger)) {
+      return "";
+    }
+    boolean isInterrupted =
+        IntStream.range(trigger, request.start())
+            .anyMatch(index ->
+                run.event(index) instanceof TraceEvent.Deliver arrival
+                    && arrival.to() == request.from());
+    return isInterrupted
+        ? "timed out at %s, and now ".formatted(VirtualTime.formatPrecise(run.time(trigger)))
+        : "times out and ";
   }
 
   private boolean isRetry(Arrow request, TimelineOperation operation) {
@@ -59,6 +77,12 @@ record RequestCaptions(Timeline run) {
 
   /** "resends" if the receiver has lately been sent the same, and otherwise "sends". */
   static String verb(Arrow request, Timeline run) {
+    int trigger = Origins.trigger(run, request.start());
+    if (run.isClient(request.from())
+        && trigger >= 0
+        && !Objects.equals(run.matter().requestMessage(trigger), run.carries(request.start()))) {
+      return "sends"; // The page has another request as its cause.
+    }
     MessageLabel label = MessageLabel.of(request, run);
     int first =
         label.kind() == MessageLabel.Kind.HEARTBEAT
@@ -81,7 +105,7 @@ record RequestCaptions(Timeline run) {
   }
 
   /** A handover's own label would name both groups a second time. */
-  private Optional<String> movedShards(Arrow request) {
+  Optional<String> movedShards(Arrow request) {
     if (!GroupLanes.areUsed(run)) {
       return Optional.empty();
     }
@@ -96,7 +120,30 @@ record RequestCaptions(Timeline run) {
 
   private String describeReceivers(List<Arrow> requests) {
     Arrow first = requests.getFirst();
-    List<Integer> receivers = requests.stream().map(Arrow::to).distinct().toList();
+    List<Integer> drawn = requests.stream().map(Arrow::to).distinct().toList();
+    List<Integer> receivers = allReceivers(first);
+    List<Integer> others = drawn.stream().filter(lane -> lane != first.from()).toList();
+    // A violation's diagram may have only a part of a broadcast.
+    boolean isPart =
+        receivers.stream().anyMatch(lane -> lane != first.from() && !drawn.contains(lane));
+    return isPart && !others.isEmpty()
+        ? ReplyCaptions.listNames(others, first, run) + ", among others"
+        : describeReceivers(isPart ? receivers : drawn, first);
+  }
+
+  /** The nodes to which a request's sender sends the same in one go. */
+  private List<Integer> allReceivers(Arrow request) {
+    return IntStream.rangeClosed(run.firstOfStep(request.start()), run.lastOfStep(request.start()))
+        .mapToObj(run::event)
+        .filter(TraceEvent.Send.class::isInstance)
+        .map(TraceEvent.Send.class::cast)
+        .filter(send -> send.msg().equals(run.carries(request.start())))
+        .map(TraceEvent.Send::to)
+        .distinct()
+        .toList();
+  }
+
+  private String describeReceivers(List<Integer> receivers, Arrow first) {
     if (receivers.size() > 1
         && run.peerLanes().stream()
             .allMatch(lane -> lane == first.from() || receivers.contains(lane))) {

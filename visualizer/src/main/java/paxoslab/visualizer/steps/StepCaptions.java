@@ -62,7 +62,9 @@ record StepCaptions(Timeline run) {
                 describe(step, diagram, room.without(evidence)) + evidence,
                 followsPrevious ? List.of() : List.of(faultsSuffix(step, diagram))));
     Optional<String> wait =
-        waitPrefix(step, previousIndex).filter(time -> room.fits(time + ", " + sentence));
+        waitPrefix(step, previousIndex)
+            .filter(_ -> agreesWithRuler(step, previousIndex, diagram))
+            .filter(time -> room.fits(time + ", " + sentence));
     String prefix =
         Stream.of(instance, wait).flatMap(Optional::stream).collect(Collectors.joining(", "));
     return prefix.isEmpty() ? sentence : prefix + ": " + sentence;
@@ -74,6 +76,7 @@ record StepCaptions(Timeline run) {
     boolean isNamed =
         instance >= 0
             && Acceptors.of(run).manyInstances()
+            && !step.isAboutForgetting(run)
             && !LogActions.spansInstances(step.last(), run);
     return isNamed ? Optional.of("Instance " + instance) : Optional.empty();
   }
@@ -86,6 +89,19 @@ record StepCaptions(Timeline run) {
     return isInstant && waitedMicros >= LONG_WAIT_MICROS
         ? Optional.of(VirtualTime.format(waitedMicros) + " later")
         : Optional.empty();
+  }
+
+  /** False if a page that lacks the previous step draws a cause, from which the wait differs. */
+  private boolean agreesWithRuler(ActionGroup step, int previousIndex, Content.Stepwise diagram) {
+    if (run.isPaxosAlone() || !(diagram instanceof Content.Replay page)) {
+      return true;
+    }
+    return page.earlier().and(page.current()).events().stream()
+        .mapToLong(run::time)
+        .filter(time -> time < run.time(step.index()))
+        .max()
+        .stream()
+        .allMatch(time -> time == run.time(previousIndex));
   }
 
   /**

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
+import paxoslab.trace.TraceEvent;
 import paxoslab.util.BinarySearch;
 import paxoslab.visualizer.chapters.EventSpan;
 import paxoslab.visualizer.chapters.RunChapters;
@@ -27,6 +28,7 @@ final class StepPages implements Pages {
   private final ReplayPart part;
   private final List<ActionGroup> steps;
   private final BitSet faults = new BitSet();
+  private final BitSet notes;
 
   /** The layouts of the chapters, by their first step. */
   private final Memo<Integer, ChapterLayout> layouts = new Memo<>();
@@ -37,6 +39,7 @@ final class StepPages implements Pages {
     this.run = run;
     this.part = part;
     this.steps = part.steps();
+    this.notes = run.where(TraceEvent.Caption.class::isInstance);
     steps.stream()
         .flatMap(step -> step.layer().points().stream())
         .filter(point -> NodeActions.isFault(run.event(point)))
@@ -64,12 +67,14 @@ final class StepPages implements Pages {
     // A single event is shown on the page of the step that follows it.
     Layer picture = layout.picture(number - first).and(new StepCauses(run).addTo(current, index));
     int last = step == null ? index : Math.max(index, step.index());
-    Layer page = withFaults(withinRows(picture, subjects.clients(), current), last);
+    int before = Math.min(index, part.indexBefore(number));
+    Layer page =
+        withFaults(withinRows(picture, subjects.clients(), current), last)
+            .and(lastNote(before, last));
     BitSet placed = page.events();
     if (run.size() > 0) {
       placed.set(index);
     }
-    int before = Math.min(index, part.indexBefore(number));
     return new Content.Replay(
         axes.get(
             List.of(placed, last),
@@ -84,6 +89,12 @@ final class StepPages implements Pages {
         current,
         proofNumbers(page, index),
         instance);
+  }
+
+  /** The test's last note after one event and up to another, if there is one. */
+  private Layer lastNote(int after, int last) {
+    int note = notes.previousSetBit(last);
+    return note > after ? new Layer(List.of(), List.of(note)) : Layer.EMPTY;
   }
 
   /** Leaves out the causes that involve a client without its own row. */

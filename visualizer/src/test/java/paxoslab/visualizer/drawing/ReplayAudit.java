@@ -239,7 +239,7 @@ final class ReplayAudit {
         Gap omitted = Gap.sum(page.gaps());
         counted = omitted.counts().values().stream().reduce(0, Integer::sum);
         require(
-            LabPictureTest.texts(layout.drawing()).contains(omitted.describe(run)),
+            LabPictureTest.texts(layout.drawing()).contains(omitted.describeWithSenders(run)),
             "omission without count",
             omitted.after());
       }

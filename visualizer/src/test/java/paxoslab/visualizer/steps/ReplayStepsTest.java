@@ -39,10 +39,10 @@ class ReplayStepsTest {
           docs:02-adoption | 56 | p2,adopts,"first","second",p1,ballot 3 | violation
           docs:02-adoption | 69 | no violation | lost
           docs:07-partition | 62 | heal | cut
-          docs:09-forgetting | 73 | p2,forget,1,heard | propose
+          docs:09-forgetting | 73 | p2,forget,instance 0,heard | propose
           docs:14-another-server | 1 | c0,append,s0 | retries
           docs:14-another-server | 37 | Instance 0,s0,"a",chosen | later
-          docs:14-another-server | 90 | ms later,retries,s1 | all
+          docs:14-another-server | 90 | times out,retries,s1 | later
           docs:14-another-server | 94 | append,completes | returns
           docs:14-another-server | 144 | get(k),returns "a" | completes
           docs:18-early-reply | 57 | p1,restart | resume

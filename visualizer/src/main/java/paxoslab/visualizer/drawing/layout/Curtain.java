@@ -1,6 +1,7 @@
 package paxoslab.visualizer.drawing.layout;
 
 import java.util.List;
+import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 import paxoslab.visualizer.drawing.canvas.Box;
 import paxoslab.visualizer.drawing.canvas.Labels;
@@ -12,9 +13,11 @@ import paxoslab.visualizer.playback.Arrow;
  * Hides the part of a violation's diagram that a step hasn't reached. The painters always lay out
  * the whole diagram, and the curtain discards their marks, so nothing moves between steps.
  *
+ * @param legend the legend's symbols so far, by their texts
  * @param step null if nothing is hidden
  */
-public record Curtain(Sketch sketch, Labels labels, Content.@Nullable Reveal step) {
+public record Curtain(
+    Sketch sketch, Labels labels, SequencedMap<String, ?> legend, Content.@Nullable Reveal step) {
   /** The opacity of the veil, as the alpha channel of a colour. */
   private static final int VEIL_ALPHA = 0xb0000000;
 
@@ -62,10 +65,14 @@ public record Curtain(Sketch sketch, Labels labels, Content.@Nullable Reveal ste
     List<Mark> marks = sketch.marks();
     int earlierMarks = marks.size();
     int earlierLabels = labels.size();
+    int earlierSymbols = legend.size();
     painter.run();
     if (!visible) {
       marks.subList(earlierMarks, marks.size()).clear();
       labels.hideFrom(earlierLabels);
+      while (legend.size() > earlierSymbols) {
+        legend.pollLastEntry();
+      }
     }
   }
 

@@ -7,8 +7,10 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import paxoslab.util.Phrases;
 import paxoslab.visualizer.playback.Timeline;
@@ -22,8 +24,11 @@ import paxoslab.visualizer.playback.state.TimelineOperation;
  *
  * @param before the index of the drawn event before it; -1 at the diagram's edge
  * @param after the index of the drawn event after it
+ * @param senders the lanes of the nodes whose requests are omitted
  */
-public record Gap(int before, int after, Map<Unit, Integer> counts) {
+public record Gap(int before, int after, Map<Unit, Integer> counts, Set<Integer> senders) {
+  private static final int MAX_NAMED_SENDERS = 2;
+
   /** Resends and heartbeats are counted once for each receiver. */
   public enum Unit {
     OPERATION("operation"),
@@ -46,6 +51,7 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
     Map<Integer, Gap> gaps = new TreeMap<>();
     for (Attempt attempt : omitted) {
       Gap gap = around(attempt.start(), drawn, gaps);
+      gap.senders.add(attempt.rounds().getFirst().first().from());
       switch (attempt.kind()) {
         case BALLOT -> gap.counts.merge(Unit.BALLOT, 1, Integer::sum);
         case ELECTION -> gap.counts.merge(Unit.ELECTION, 1, Integer::sum);
@@ -69,7 +75,12 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
   private static Gap around(int index, BitSet drawn, Map<Integer, Gap> gaps) {
     return gaps.computeIfAbsent(
         drawn.nextSetBit(index),
-        after -> new Gap(drawn.previousSetBit(after - 1), after, new EnumMap<>(Unit.class)));
+        after ->
+            new Gap(
+                drawn.previousSetBit(after - 1),
+                after,
+                new EnumMap<>(Unit.class),
+                new TreeSet<>()));
   }
 
   /**
@@ -114,7 +125,9 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
     Map<Unit, Integer> counts = new EnumMap<>(Unit.class);
     gaps.forEach(
         gap -> gap.counts.forEach((unit, count) -> counts.merge(unit, count, Integer::sum)));
-    return new Gap(gaps.getFirst().before, gaps.getLast().after, counts);
+    Set<Integer> senders = new TreeSet<>();
+    gaps.forEach(gap -> senders.addAll(gap.senders));
+    return new Gap(gaps.getFirst().before, gaps.getLast().after, counts, senders);
   }
 
   /** A text such as "resends omitted". */
@@ -129,5 +142,14 @@ public record Gap(int before, int after, Map<Unit, Integer> counts) {
     StringJoiner text = new StringJoiner(", ", after == run.size() ? "later: " : "", " omitted");
     counts.forEach((unit, count) -> text.add(Phrases.count(count, unit.noun)));
     return text.toString();
+  }
+
+  /** The same for a page with one step, where a bare count would seem to be about that step. */
+  public String describeWithSenders(Timeline run) {
+    String names =
+        senders.size() <= MAX_NAMED_SENDERS
+            ? Phrases.joinWithAnd(senders.stream().map(run::laneName).toList())
+            : senders.size() + " nodes";
+    return "%s (from %s)".formatted(describe(run), names);
   }
 }
