@@ -206,12 +206,26 @@ public sealed class LogHistory permits SlotLog {
 
   /** Brings back the entries that a server had before it took a snapshot beyond {@code count}. */
   void undoSnapshotsAbove(int index, int lane, int count) {
+    int earlier = lastWithSnapshotUpTo(count, index, lane);
+    set(index, lane, at(earlier, lane));
+    setSnapshot(index, lane, snapshotLength(earlier, lane));
+  }
+
+  /** The entries beyond a server's snapshot that it had just before it took that snapshot. */
+  List<Value> tailBeforeSnapshot(int index, int lane) {
+    int count = snapshotLength(index, lane);
+    return at(lastWithSnapshotUpTo(count - 1, index, lane), lane).stream()
+        .skip(count)
+        .map(Entry::value)
+        .toList();
+  }
+
+  private int lastWithSnapshotUpTo(int count, int index, int lane) {
     int earlier = index;
     while (earlier >= 0 && snapshotLength(earlier, lane) > count) {
       earlier--;
     }
-    set(index, lane, at(earlier, lane));
-    setSnapshot(index, lane, snapshotLength(earlier, lane));
+    return earlier;
   }
 
   /** The length of the common prefix of two logs. */

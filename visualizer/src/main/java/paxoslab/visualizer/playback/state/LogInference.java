@@ -11,6 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import paxoslab.lab.LabelTemplates;
+import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
@@ -271,6 +272,7 @@ final class LogInference {
       log.undoSnapshotsAbove(index, kill.peer(), snapshot);
       log.recordSnapshot(index, kill.peer(), snapshot);
       log.recordCrash(index, kill.peer(), disk);
+      restoreKeptTail(index, kill.peer(), disk);
     } else {
       log.recordSnapshot(index, kill.peer(), snapshot);
       String name = savedLogs.name();
@@ -280,6 +282,31 @@ final class LogInference {
           kill.peer(),
           savedLogs.entries(file.map(ReconstructedDisks.Entry::durable).orElse(null)));
     }
+  }
+
+  /**
+   * A crash may leave a snapshot beside the log that conflicts with it. A server should discard
+   * that log's entries when it restarts, but its next write shows whether it has.
+   */
+  private void restoreKeptTail(int index, int lane, List<ReconstructedDisks.Entry> disk) {
+    List<Value> tail = log.tailBeforeSnapshot(index, lane);
+    int snapshot = log.snapshotLength(index, lane);
+    if (tail.isEmpty() || log.at(index, lane).size() > snapshot) {
+      return;
+    }
+    List<String> files =
+        disk.stream()
+            .filter(file -> file.durable() != null && file.durable().contains(tail.getFirst()))
+            .map(ReconstructedDisks.Entry::name)
+            .toList();
+    RunIndex.eventsOfType(
+            timeline.trace().events().subList(index, timeline.size()), TraceEvent.Disk.class)
+        .filter(write -> write.op() == TraceEvent.DiskOp.WRITE && write.peer() == lane)
+        .filter(write -> files.contains(write.name()))
+        .findFirst()
+        .map(TraceEvent.Disk::value)
+        .map(written -> tail.stream().takeWhile(written::contains).toList())
+        .ifPresent(kept -> log.put(index, lane, /* source= */ lane, snapshot, kept));
   }
 
   /** The entries in a message; null unless it continues a log. */
