@@ -104,7 +104,7 @@ final class PauseMarks extends DiagramPainter {
       boolean citesNothing =
           plan.focus().filter(found -> found.evidence().isEmpty()).isPresent()
               && plan.proof().numbers().isEmpty();
-      noteOmission(citesNothing ? "last events only, which aren't a proof" : "proof's events only");
+      noteOmission(citesNothing ? "last events only" : "proof's events only");
       return;
     }
     int last = plan.reveal() == null ? timeline.size() : plan.reveal().last();

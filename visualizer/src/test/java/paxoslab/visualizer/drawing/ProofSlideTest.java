@@ -111,6 +111,12 @@ class ProofSlideTest {
   }
 
   @Test
+  void aCompletedWriteIsNamedWithItsArguments() throws IOException {
+    assertThat(verdict(RecordedRuns.open("W05")).boxes().getFirst().caption())
+        .contains("put(a, \"1\")");
+  }
+
+  @Test
   void aVerdictListsNoFiles() throws IOException {
     assertThat(words(RecordedRuns.open("Q05")))
         .map(Mark.Words::text)

@@ -18,6 +18,7 @@ import paxoslab.trace.RunIndex;
 import paxoslab.trace.TraceEvent;
 import paxoslab.visualizer.playback.LectureStops;
 import paxoslab.visualizer.playback.Origins;
+import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.state.FindingText;
 import paxoslab.visualizer.playback.state.LogHistory;
@@ -236,13 +237,33 @@ record ProofSteps(Finding finding, Timeline timeline) {
   }
 
   private String caption(int index) {
-    Optional<TimelineOperation> called =
-        Operations.of(timeline).at(index).filter(operation -> operation.call() == index);
-    return called
-        .map(operation ->
-            timeline.laneName(operation.client()) + " calls " + operation.text(MAX_VALUE_LENGTH))
+    return Operations.of(timeline)
+        .at(index)
+        .flatMap(operation -> caption(index, operation))
         .orElseGet(
             () -> new FindingText(finding, timeline).forDiagram(new Captions(timeline).at(index)));
+  }
+
+  /** A proof has several operations, so the call, acknowledgement or end of one names it whole. */
+  private Optional<String> caption(int index, TimelineOperation operation) {
+    String client = timeline.laneName(operation.client());
+    String text = operation.text(MAX_VALUE_LENGTH);
+    if (index == operation.call()) {
+      return Optional.of(client + " calls " + text);
+    } else if (operation.isPending()
+        || !(timeline.event(operation.result()) instanceof TraceEvent.Return result)
+        || result.value() != null) {
+      return Optional.empty();
+    } else if (index == operation.result()) {
+      return Optional.of("%s's %s completes".formatted(client, text));
+    } else if (timeline.event(index) instanceof TraceEvent.Reply reply
+        && reply.to() == operation.client()
+        && Replies.isOk(reply.msg())
+        && Operations.of(timeline).sentAt(timeline.matter().requestIndex(index)).isPresent()) {
+      return Optional.of(
+          "%s acknowledges %s's %s".formatted(timeline.laneName(reply.from()), client, text));
+    }
+    return Optional.empty();
   }
 
   /** True if a step contains a key event, unless the step begins with the arrival of a reply. */
