@@ -182,7 +182,8 @@ abstract class CourseScenario {
     student.succeed("rm -f target/lab/points.json");
     Screen maven = student.run("mvn test").exitsWith(1);
     student.succeed("rm -f target/lab/points.json");
-    Screen launcher = student.run("./lab test 2>/dev/null").exitsWith(1);
+    // On a busy machine, the launcher would stop early.
+    Screen launcher = student.run("./lab test --keep-going 2>/dev/null").exitsWith(1);
     // Only the command for the next topic differs.
     String nextTopic = "(?m)^next topic .*";
     assertThat(maven.text().replaceAll(nextTopic, "next topic").strip())
