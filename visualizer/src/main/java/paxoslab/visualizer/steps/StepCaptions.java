@@ -105,7 +105,8 @@ record StepCaptions(Timeline run) {
   }
 
   /**
-   * Mentions what no diagram shows: an instance that stays undecided, and writes that are undone.
+   * Mentions what no diagram shows: an instance that is forgotten while pending, and writes that
+   * are undone.
    */
   private String evidenceSuffixes(ActionGroup step, Content.Stepwise diagram) {
     StringBuilder text = new StringBuilder();
@@ -181,7 +182,7 @@ record StepCaptions(Timeline run) {
     }
     return lanes.isEmpty()
         ? ""
-        : "; instance %d stayed undecided %s"
+        : "; instance %d was pending %s"
             .formatted(
                 instance,
                 lanes.size() == action.layer().points().size()

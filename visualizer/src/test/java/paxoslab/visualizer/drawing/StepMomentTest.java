@@ -91,14 +91,21 @@ class StepMomentTest {
   }
 
   @Test
-  void aRequestThatWaitedForTheDiskIsNotToldAsItsTimeoutOrAsTheOnlyOne() throws IOException {
+  void aCandidateThatGetsARequestBeforeItSendsItsOwnHasTimedOutEarlier() throws IOException {
+    run = RecordedRuns.open("T03-slow-candidate");
+    Steps all = Steps.all(run, RunSources.NONE);
+    // s0 times out at 778 ms, gets s3's request, and asks all for their votes from event 98 on.
+    assertThat(all.get(all.firstStepFrom(98)).text().sentence())
+        .containsSubsequence("s0", "778 ms", "all");
+  }
+
+  @Test
+  void aBroadcastOfWhichAProofDrawsOneArrowHasOtherReceiversToo() throws IOException {
     open("T03-slow-candidate");
-    // s0 times out at event 78, gets s3's request, and asks all for their votes from event 98 on.
     assertThat(steps)
-        .filteredOn(step -> step.index() > 82)
-        .map(step -> step.text().sentence())
-        .isNotEmpty()
-        .noneMatch(caption -> caption.contains("times out") || caption.contains("to itself"));
+        .filteredOn(step -> current(step).arrows().stream().anyMatch(arrow -> arrow.start() == 70))
+        .singleElement()
+        .satisfies(step -> assertThat(step.text().sentence()).containsSubsequence("s0", "others"));
   }
 
   @Test
