@@ -122,8 +122,15 @@ public final class WaitChain {
     int server = call.request().to();
     String request = nodes.name(operation.call().peer()) + "'s " + operation.call().op();
     boolean rejects = call.kind() == Kind.REJECTED;
+    long rejections = failed.stream().filter(earlier -> earlier.kind() == Kind.REJECTED).count();
     String headline;
-    if (rejects) {
+    if (rejects && handlingMicros(call) == 0 && rejections >= MIN_FAILED_CALLS) {
+      // One prompt rejection is legal. The bug is that they don't end.
+      headline =
+          nodes.name(server)
+              + (nodes.isPaxosStore() ? " keeps replying RETRY to " : " keeps rejecting ")
+              + request;
+    } else if (rejects) {
       long micros = handlingMicros(call);
       headline =
           nodes.name(server)

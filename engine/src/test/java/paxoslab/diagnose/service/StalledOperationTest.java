@@ -138,6 +138,15 @@ class StalledOperationTest {
     assertThat(diagnosis().map(Diagnosis::peer).orElse(null)).isEqualTo(node);
   }
 
+  @Test
+  void headlineOfRepeatedRejectionsSaysThatTheyRepeat() {
+    header = header("any", "s0", "s1", "s2", "c0");
+    calls();
+    Stream.of("R0 R1 R2 ".repeat(8).split(" ")).forEach(this::finishes);
+
+    assertThat(diagnosis().orElseThrow().text()).startsWith("s0 keeps rejecting");
+  }
+
   @ParameterizedTest
   @CsvSource({"R0, 3000, 0", "U0, 3000, 0", "U0, 20000, 0", "R0, 20000, 3"})
   void backoffIsBlamedOnlyIfItIsTooLongAndNoHandlerHangs(String call, long millis, int node) {
