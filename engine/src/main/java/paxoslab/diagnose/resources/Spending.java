@@ -226,19 +226,30 @@ public final class Spending {
     return repeated;
   }
 
-  /** Shows one event of each of the first groups, leading up to the last event of the first. */
+  /**
+   * Shows one event of each of the first groups' types, leading up to the last event of the first.
+   */
   private void showLargest(Account account, List<List<TraceEvent>> groups) {
     int end = last(groups.getFirst()).id();
+    Set<String> shownTypes = new HashSet<>();
     for (List<TraceEvent> group : groups.subList(0, Math.min(groups.size(), MAX_STEPS))) {
+      String type = typeOf(group.getFirst());
+      if (!shownTypes.add(type)) {
+        continue;
+      }
+      // A type has a group for each line that causes it.
+      long cost =
+          groups.stream()
+              .filter(other -> typeOf(other.getFirst()).equals(type))
+              .mapToLong(this::cost)
+              .sum();
       TraceEvent example =
           group.stream()
               .filter(event -> event.id() <= end)
               .reduce(group.getFirst(), (_, later) -> later);
-      String label =
-          Account.format("%s: %,d of the %s", typeOf(example), cost(group), resource.plural);
+      String label = Account.format("%s: %,d of the %s", type, cost, resource.plural);
       String text =
-          Account.format(
-              "%,d of the %s are for %s, as here", cost(group), resource.plural, typeOf(example));
+          Account.format("%,d of the %s are for %s, as here", cost, resource.plural, type);
       account.show(example, text, label, example.at());
     }
   }
