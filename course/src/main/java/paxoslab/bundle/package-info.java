@@ -11,6 +11,7 @@
  *
  * <pre>{@code
  * Path toolkit = root.resolve("target/lab/javafx");
+ * java.time.Instant made = java.time.Instant.now();
  * Bundle bundle = Bundle.of(root, Map.of(), ExcludedLabFiles.NOTHING, List.of(root), toolkit, made);
  * if (bundle.problems().isEmpty()) {
  *   ZipFile.write(Path.of("lab.zip"), bundle.zip(), false);
