@@ -292,6 +292,11 @@ public final class RecordLabels {
       return values.getFirst();
     } else if (style == Style.REPORT && values.size() >= MIN_RANGE_SIZE && areConsecutive(values)) {
       return values.getFirst() + " to " + values.get(last);
+    } else if (style == Style.BRIEF
+        && last > 1
+        && (values.getFirst().equals("\"\"") || values.get(last).equals("\"\""))) {
+      // An empty string would identify nothing.
+      return "[" + values.size() + " in all]";
     } else if (style == Style.BRIEF && last > 1) {
       return values.getFirst() + (areConsecutive(values) ? "–" : ", …, ") + values.get(last);
     }

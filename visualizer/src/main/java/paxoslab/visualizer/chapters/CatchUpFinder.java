@@ -71,9 +71,14 @@ final class CatchUpFinder {
       }
       caughtUpAt = Math.max(caughtUpAt, learnedAt);
     }
-    return missed.isEmpty()
+    // Of the others, it has only learned that they are chosen.
+    List<Integer> received =
+        missed.stream()
+            .filter(position -> protocol.logCell(rejoined, server, position).isEmpty())
+            .toList();
+    return received.isEmpty()
         ? Optional.empty()
-        : Optional.of(new StateChange.CaughtUp(caughtUpAt, server, missed));
+        : Optional.of(new StateChange.CaughtUp(caughtUpAt, server, received));
   }
 
   /**

@@ -1,5 +1,6 @@
 package paxoslab.visualizer.chapters;
 
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,13 +13,14 @@ import paxoslab.trace.VirtualTime;
 import paxoslab.visualizer.playback.Arrow;
 import paxoslab.visualizer.playback.Replies;
 import paxoslab.visualizer.playback.Timeline;
+import paxoslab.visualizer.playback.Wording;
 import paxoslab.visualizer.playback.state.LogHistory;
 import paxoslab.visualizer.playback.state.Operations;
 import paxoslab.visualizer.playback.state.RequestedOperation;
-import paxoslab.visualizer.playback.state.Roles;
 import paxoslab.visualizer.playback.state.ServerTable;
 import paxoslab.visualizer.playback.state.ShardAssignments;
 import paxoslab.visualizer.playback.state.ShardHistory;
+import paxoslab.visualizer.playback.state.TimelineOperation;
 import paxoslab.wire.Value;
 
 /**
@@ -44,59 +46,15 @@ final class ChapterCauses {
   /** The remark that explains most. */
   Optional<String> best() {
     ProposerCauses proposers = new ProposerCauses(run, chapter);
-    return election()
+    return ElectionCause.of(chapter, history, run)
+        .flatMap(ElectionCause::describe)
         .or(this::repeatedRequests)
         .or(this::oldRequests)
         .or(proposers::refusal)
         .or(new CrashLosses(run, chapter)::describe)
         .or(proposers::adoption)
-        .or(this::outdatedMove);
-  }
-
-  /** Says who ended the previous leader's time, unless that leader has crashed. */
-  private Optional<String> election() {
-    List<StateChange.Elected> own = chapter.changes(StateChange.Elected.class);
-    List<StateChange.Elected> all =
-        history.stream()
-            .filter(StateChange.Elected.class::isInstance)
-            .map(StateChange.Elected.class::cast)
-            .toList();
-    if (own.isEmpty() || all.size() == own.size()) {
-      return Optional.empty();
-    }
-    StateChange.Elected previous = all.get(all.size() - own.size() - 1);
-    StateChange.Elected next = own.getFirst();
-    ServerTable table = ServerTable.ofReplication(run);
-    return IntStream.rangeClosed(previous.event() + 1, next.event())
-        .filter(table::beginsElection)
-        .filter(timer -> Roles.of(run).at(timer, run.lane(timer)).epoch() > previous.role().epoch())
-        .boxed()
-        .findFirst()
-        .map(timer -> describeTimeout(timer, previous, next));
-  }
-
-  private String describeTimeout(
-      int timer, StateChange.Elected previous, StateChange.Elected next) {
-    String candidate = run.laneName(run.lane(timer));
-    String leader = run.laneName(previous.server());
-    Roles.Role asked = Roles.of(run).at(timer, run.lane(timer));
-    boolean hasCrashed =
-        run.faultsAfter(timer).isDown(previous.server())
-            || run.lifeAt(timer, previous.server()) > previous.event();
-    String cause =
-        hasCrashed
-            ? "after the leader %s crashed, %s timed out".formatted(leader, candidate)
-            : "%s timed out waiting for the leader %s".formatted(candidate, leader);
-    if (run.lane(timer) == previous.server()) {
-      cause =
-          "after %s, %s timed out"
-              .formatted(hasCrashed ? "restarting" : "losing its lead", candidate);
-    }
-    boolean wins = run.lane(timer) == next.server() && asked.epoch() == next.role().epoch();
-    return cause
-        + (wins
-            ? " and began this election"
-            : ", and raised the %s without winning".formatted(asked.epochName()));
+        .or(this::outdatedMove)
+        .or(this::longRetry);
   }
 
   /** Explains why shards move to a group to which they are no longer assigned. */
@@ -119,6 +77,32 @@ final class ChapterCauses {
         .map(followed ->
             "the groups are still carrying out %s, and get to %s afterwards"
                 .formatted(followed.name(), known.getFirst().name()));
+  }
+
+  /** Says that an operation returns which its client has retried since an earlier chapter. */
+  private Optional<String> longRetry() {
+    return chapter.changes(StateChange.Completed.class).stream()
+        .map(StateChange.Completed::operation)
+        .filter(operation -> operation.call() < chapter.span().first())
+        .min(Comparator.comparingInt(TimelineOperation::call))
+        .filter(operation -> duration(operation) >= Arrow.DELAY && requestCount(operation) > 2)
+        .map(operation ->
+            "%s's %s returns at last, after %s of retries"
+                .formatted(
+                    run.laneName(operation.client()),
+                    operation.text(Wording.LABEL_VALUE),
+                    VirtualTime.format(duration(operation))));
+  }
+
+  private long duration(TimelineOperation operation) {
+    return run.time(operation.result()) - run.time(operation.call());
+  }
+
+  private long requestCount(TimelineOperation operation) {
+    return IntStream.range(operation.call(), operation.result())
+        .filter(event ->
+            run.event(event) instanceof TraceEvent.Send && run.lane(event) == operation.client())
+        .count();
   }
 
   /** Says that requests arrive which left a second or more before. */

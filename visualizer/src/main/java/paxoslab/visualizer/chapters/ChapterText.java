@@ -42,12 +42,12 @@ public record ChapterText(
     boolean isAboutRivals =
         progress.filter(clause -> clause.topic() == Clause.Topic.RIVALRY).isPresent();
     Optional<String> cause =
-        takeCatchUp(remainder, faults)
+        takeCatchUp(remainder, chapter, faults)
             .or(new ChapterCauses(run, chapter, chapters)::best)
             .or(waiting::beforeElection)
             .or(faults::sequence)
             .or(() -> waiting.messageUnderWay().filter(_ -> isAboutRivals))
-            .or(() -> takeStateClause(remainder, progress))
+            .or(() -> takeStateClause(remainder))
             .or(() ->
                 clauses
                     .answersToScript()
@@ -55,6 +55,10 @@ public record ChapterText(
                     .map(Clause::text));
     Optional<String> messages = MessageFaults.in(chapter.span(), run).describe(run);
     List<String> rest = new ArrayList<>(remainder.stream().map(Clause::text).toList());
+    new CrashLosses(run, chapter)
+        .describe()
+        .filter(losses -> !cause.equals(Optional.of(losses)))
+        .ifPresent(rest::add);
     cause.flatMap(_ -> messages).ifPresent(rest::add);
     return new ChapterText(
         Wording.asHeadline(faults.surround(progress.map(Clause::text))),
@@ -107,26 +111,33 @@ public record ChapterText(
   }
 
   /** A log that fills at once would otherwise be a riddle. */
-  private static Optional<String> takeCatchUp(List<Clause> clauses, FaultClauses faults) {
+  private static Optional<String> takeCatchUp(
+      List<Clause> clauses, Chapter chapter, FaultClauses faults) {
+    // The cause of an election matters more, unless the new leader itself has to catch up.
+    boolean comesFirst =
+        chapter.changes(StateChange.Elected.class).stream()
+            .allMatch(election ->
+                chapter.changes(StateChange.CaughtUp.class).stream()
+                    .anyMatch(catchUp -> catchUp.server() == election.server()));
     Optional<Clause> catchUp =
         clauses.stream()
-            .filter(
-                clause -> clause.topic() == Clause.Topic.CATCH_UP && faults.sequence().isEmpty())
+            .filter(clause ->
+                clause.topic() == Clause.Topic.CATCH_UP
+                    && comesFirst
+                    && faults.sequence().isEmpty())
             .findFirst();
     catchUp.ifPresent(clauses::remove);
     return catchUp.map(Clause::text);
   }
 
   /** A change of the servers' state is on the slide, so it needs more than the footer. */
-  private static Optional<String> takeStateClause(List<Clause> clauses, Optional<Clause> told) {
+  private static Optional<String> takeStateClause(List<Clause> clauses) {
     Optional<Clause> visible =
         clauses.stream()
             .filter(clause -> clause.changesState() || clause.topic() == Clause.Topic.CLEAN_UP)
             .findFirst();
     visible.ifPresent(clauses::remove);
-    return visible.map(clause ->
-        (told.isPresent() && told.get().event() < clause.event() ? "after that, " : "")
-            + clause.text());
+    return visible.map(Clause::text);
   }
 
   /** A completed operation. A sharded service's numbers would mean nothing without its handout. */

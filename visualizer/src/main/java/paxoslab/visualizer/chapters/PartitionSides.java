@@ -3,6 +3,7 @@ package paxoslab.visualizer.chapters;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import paxoslab.topology.ActiveFaults;
 import paxoslab.topology.InjectedFault;
 import paxoslab.visualizer.playback.Cut;
 import paxoslab.visualizer.playback.GroupLanes;
@@ -17,10 +18,20 @@ final class PartitionSides {
 
   PartitionSides(InjectedFault.CutLinks partition, Timeline run) {
     this.run = run;
-    this.sides =
-        Cut.of(partition, run).allSides(run).stream()
-            .sorted(Comparator.comparingInt(side -> -serversOf(side).size()))
+    ActiveFaults atStart = run.faultsAfter(run.startOf(partition));
+    ActiveFaults atEnd = run.faultsAfter(run.endOf(partition) - 1);
+    List<List<Integer>> all = Cut.of(partition, run).allSides(run);
+    // A side whose servers are down all along is no part of the network.
+    List<List<Integer>> live =
+        all.stream()
+            .filter(side ->
+                !side.stream()
+                    .allMatch(node ->
+                        atStart.isDown(node) && atStart.crashOf(node).equals(atEnd.crashOf(node))))
             .toList();
+    this.sides =
+        (live.size() < 2 ? all : live)
+            .stream().sorted(Comparator.comparingInt(side -> -serversOf(side).size())).toList();
   }
 
   /** Names the smaller side, or the clients if they alone are cut off. */

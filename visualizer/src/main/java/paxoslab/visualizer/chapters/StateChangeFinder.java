@@ -161,9 +161,11 @@ final class StateChangeFinder {
   private void addPreemptions() {
     for (Campaigns.Preemption preemption : Campaigns.of(run).preemptions()) {
       Campaign loser = preemption.loser();
-      // Once a value is chosen, the proposers only find that out. A scripted one has no aim.
+      // Once a value is chosen, the proposers only find that out. A scripted one has no aim, and
+      // a rival that is down has only left its promises behind.
       if (preemption.index() < chosenAt.getOrDefault(loser.instance(), run.size())
-          && !run.isScripted(preemption.index(), loser.proposer())) {
+          && !run.isScripted(preemption.index(), loser.proposer())
+          && !run.faultsAfter(preemption.index()).isDown(preemption.rival())) {
         changes.add(
             new StateChange.Preempted(
                 preemption.index(), loser.proposer(), preemption.rival(), loser.instance()));

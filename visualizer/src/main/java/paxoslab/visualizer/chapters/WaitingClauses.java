@@ -114,7 +114,11 @@ final class WaitingClauses {
     }
     List<Integer> leaders = leaders(event);
     if (leaders.isEmpty()) {
-      return Optional.of(noLeader(event));
+      List<Integer> former = leaders(Math.max(0, chapter.span().first() - 1));
+      return Optional.of(
+          former.size() == 1
+              ? run.laneName(former.getFirst()) + " no longer leads"
+              : noLeader(event));
     }
     return leaders.stream().noneMatch(faults::reachesMajority)
         ? Optional.of("no leader reaches a majority")

@@ -23,6 +23,7 @@ import paxoslab.visualizer.playback.Timeline;
 import paxoslab.visualizer.playback.protocol.NodeState;
 import paxoslab.visualizer.playback.protocol.Protocol;
 import paxoslab.visualizer.playback.state.Operations;
+import paxoslab.visualizer.playback.state.Roles;
 
 /**
  * Draws a chapter's slide: the servers on a ring at the chapter's end, with their partition, the
@@ -175,7 +176,7 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
       return new NodeState(
           "", "scripted", /* epoch= */ -1, /* leads= */ false, node.down(), node.log());
     }
-    String role = tellsRole(node) ? node.role() : "";
+    String role = isStaleLeader(node) ? "stale leader" : tellsRole(node) ? node.role() : "";
     String caption =
         conditionOf(lane)
             .map(condition -> node.leads() ? role + ", but " + condition : condition)
@@ -183,6 +184,14 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
     // A bare question mark would only raise a question.
     String state = node.epoch() < 0 && Protocol.of(run).hasPhases() ? "" : node.state();
     return new NodeState(state, caption, node.epoch(), node.leads(), node.down(), node.log());
+  }
+
+  private boolean isStaleLeader(NodeState node) {
+    return node.leads()
+        && !run.hasGroups()
+        && run.peerLanes().stream()
+            .map(server -> Roles.of(run).at(last(), server))
+            .anyMatch(other -> other.leads() && other.epoch() > node.epoch());
   }
 
   /** Where values are chosen, a server's latest vote or proposal says nothing about the chapter. */

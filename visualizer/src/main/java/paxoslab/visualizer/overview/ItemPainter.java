@@ -79,6 +79,9 @@ record ItemPainter(Sketch sketch, RunPalette palette) {
     for (int i = 0; i < stripes.size(); i++) {
       draw(kind, stripes.get(i), new Box(box.x() + i * width, box.y() + drop, width, box.height()));
     }
+    if (kind == Kind.CRASHED) {
+      sketch.bolt(box.centre(), sketch.px(6), sketch.theme().text());
+    }
   }
 
   /** Leaves a gap before the next bar, and keeps even an instant visible. */
