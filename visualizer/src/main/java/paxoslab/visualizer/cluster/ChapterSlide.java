@@ -179,7 +179,10 @@ public record ChapterSlide(Timeline run, Chapter chapter) {
     String role = isStaleLeader(node) ? "stale leader" : tellsRole(node) ? node.role() : "";
     String caption =
         conditionOf(lane)
-            .map(condition -> node.leads() ? role + ", but " + condition : condition)
+            .map(condition ->
+                node.leads()
+                    ? role + (isStaleLeader(node) ? ", " : ", but ") + condition
+                    : condition)
             .orElse(role);
     // A bare question mark would only raise a question.
     String state = node.epoch() < 0 && Protocol.of(run).hasPhases() ? "" : node.state();

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -128,15 +129,25 @@ class GroupLanesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"W03", "W08-raft", "W08-multipaxos"})
-  void theCaptionOfAMessageNamesNoServerThatLacksALane(String name) throws IOException {
+  void theCaptionOfAMessageNamesOnlyServersOfTheGroupsAtItsEnds(String name) throws IOException {
     Timeline run = RecordedRuns.open(name);
     Steps steps = Steps.all(run, RunSources.NONE);
-    String[] servers = run.peerLanes().stream().map(run::laneName).toArray(String[]::new);
+
     for (int number = 1; number < steps.size(); number++) {
       Step step = steps.get(number);
       if (step.events().stream().map(run::event).noneMatch(Origins::isCrashOrRestart)
           && !((Content.Replay) step.diagram()).current().arrows().isEmpty()) {
-        assertThat(step.text().sentence().split("\\W+")).doesNotContain(servers);
+        List<Integer> ends =
+            ((Content.Replay) step.diagram())
+                .current().arrows().stream()
+                    .flatMap(arrow -> Stream.of(arrow.from(), arrow.to()))
+                    .map(node -> GroupLanes.laneOf(node, run))
+                    .toList();
+        List<String> words = List.of(step.text().sentence().split("\\W+"));
+        assertThat(run.peerLanes())
+            .as(step.text().sentence())
+            .filteredOn(server -> words.contains(run.laneName(server)))
+            .allMatch(server -> ends.contains(GroupLanes.laneOf(server, run)));
       }
     }
   }
