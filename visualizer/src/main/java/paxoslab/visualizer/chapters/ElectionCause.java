@@ -47,14 +47,16 @@ record ElectionCause(StateChange.Elected previous, StateChange.Elected winner, T
           ? "after restarting, %s timed out".formatted(candidate)
           : "after the leader %s crashed, %s timed out".formatted(leader, candidate);
     }
-    return failedRival(timer)
-        .map(rival ->
-            "after %s had raised the %s without winning, %s timed out"
-                .formatted(run.laneName(rival), winner.role().epochName(), candidate))
-        .orElseGet(() ->
-            isSameServer
-                ? "after losing its lead, %s timed out".formatted(candidate)
-                : "%s timed out waiting for the leader %s".formatted(candidate, leader));
+    Optional<Integer> rival = failedRival(timer);
+    if (rival.isPresent()) {
+      return "after %s had raised the %s without winning, %s timed out"
+          .formatted(run.laneName(rival.get()), winner.role().epochName(), candidate);
+    } else if (isSameServer) {
+      return "after losing its lead, %s timed out".formatted(candidate);
+    }
+    return Roles.of(run).at(timer, previous.server()).leads()
+        ? "%s timed out waiting for the leader %s".formatted(candidate, leader)
+        : "after %s had lost its lead, %s timed out".formatted(leader, candidate);
   }
 
   /** The last other server that has asked for votes in between. A crash may erase a timeout. */

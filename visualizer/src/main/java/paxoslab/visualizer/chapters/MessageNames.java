@@ -21,10 +21,8 @@ final class MessageNames {
     if (messages.stream().map(Arrow::kind).distinct().count() > 1) {
       return "messages";
     }
-    boolean namesSenders =
-        senders.size() == 1 || (senders.size() <= MAX_NODES && receivers.size() > MAX_NODES);
     return (nouns.size() == 1 ? nouns.getFirst() + positions(messages, run) : "requests")
-        + (namesSenders ? " from " + NodeNames.of(senders, run) : "")
+        + (senders.size() <= MAX_NODES ? " from " + NodeNames.of(senders, run) : "")
         + (receivers.size() <= MAX_NODES ? " to " + NodeNames.of(receivers, run) : "");
   }
 

@@ -77,7 +77,7 @@ final class FaultPeriods {
             .sorted(Comparator.comparingInt(List::size))
             .toList();
     return sides.size() == 2 && sides.getFirst().size() == 1
-        ? run.laneName(sides.getFirst().getFirst()) + " alone"
+        ? run.laneName(sides.getFirst().getFirst()) + " cut off"
         : describe(cut, lane -> !run.isClient(lane));
   }
 
