@@ -65,6 +65,10 @@ final class ProgressClauses {
     return Optional.of(new Clause(words.apply(changes), topic, last.event(), positionsOf(last)));
   }
 
+  private <T extends StateChange> Stream<T> earlierChanges(Class<T> kind) {
+    return earlier.stream().flatMap(earlierChapter -> earlierChapter.changes(kind).stream());
+  }
+
   private List<Integer> positionsOf(StateChange change) {
     return switch (change) {
       case StateChange.Chosen chosen -> List.of(chosen.position());
@@ -130,8 +134,7 @@ final class ProgressClauses {
     String leader = run.laneName(last.server());
     if (changes.size() == 1) {
       boolean ledLast =
-          earlier.stream()
-              .flatMap(one -> one.changes(StateChange.Elected.class).stream())
+          earlierChanges(StateChange.Elected.class)
               .reduce((_, later) -> later)
               .filter(previous -> previous.server() == last.server())
               .isPresent();
@@ -280,8 +283,7 @@ final class ProgressClauses {
 
   private String forgetting(List<StateChange.Forgotten> changes) {
     int before =
-        earlier.stream()
-            .flatMap(one -> one.changes(StateChange.Forgotten.class).stream())
+        earlierChanges(StateChange.Forgotten.class)
             .mapToInt(StateChange.Forgotten::min)
             .max()
             .orElse(0);
